@@ -149,7 +149,7 @@ func TestPackCommands_ExistInTheirVersions(t *testing.T) {
 		}
 	}
 	for _, d := range set.Diagnoses {
-		prose(d.ID, d.Summary, d.Cause, d.Prevention)
+		prose(d.ID, d.Summary, d.Cause)
 		for _, c := range d.Confirm.Get() {
 			prose(d.ID, c.Expect)
 		}

@@ -99,7 +99,7 @@ func (s *Set) findCaptureUses() captureUses {
 	uses := captureUses{names: map[string]map[string]bool{}, testedWords: map[string]bool{}}
 	for _, dg := range s.Diagnoses {
 		references := placeholderNames(strings.Join(diagnosisTexts(dg), " "))
-		references = append(references, guardedNames(slices.Concat(dg.Remedy.Get(), dg.AfterRecovery.Get()), nil)...)
+		references = append(references, guardedNames(dg.Remedy.Get(), dg.Causes.Get())...)
 		steps := slices.Clone(dg.ResolvedBy)
 		for i := range dg.When {
 			steps = append(steps, dg.When[i].Steps...)

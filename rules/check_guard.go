@@ -2,16 +2,20 @@ package rules
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/data/diagnosis"
 )
 
 // add appends more, the clue patterns of one rule file, to c. It reports invalid regular expressions to d, at their
 // place under the file's root node.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
-	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine)
+	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine, more.Risks)
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
@@ -28,48 +32,87 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 		}
 	}
 	c.Versions, c.Routine = append(c.Versions, more.Versions...), append(c.Routine, more.Routine...)
+	c.Risks = append(c.Risks, more.Risks...)
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 
 // checkCauseAndStepGuards checks the conditions of the causes and steps of a signature or a reason.
 func (c *checker) checkCauseAndStepGuards(p position, id string, causes []Cause, steps []RemediationStep) {
 	for _, cause := range causes {
-		c.checkGuard(p, id, cause.If, cause.Stage)
-		c.checkPremise(p, id, cause.Assumes)
+		c.checkGuard(p, id, cause.If)
 		for _, change := range cause.After {
 			if c.set.byID[change] == nil {
 				c.fail(p, id, "after: unknown signature %q", change)
 			}
 		}
 	}
+	c.checkStepConditions(p, id, steps)
 	for _, step := range steps {
-		c.checkStepConditions(p, id, step)
 		c.checkCalls(p, id, step.Command)
 	}
 }
 
-func (c *checker) checkStepConditions(p position, id string, step RemediationStep) {
-	if step.Finds != "" && !slices.Contains(questions, step.Finds) {
-		c.fail(p, id, "invalid finds %q; use reason, peer-reason, running or recovery", step.Finds)
+// checkStepConditions checks that steps are for known causes, and that nothing risky is offered on a guess.
+func (c *checker) checkStepConditions(p position, id string, steps []RemediationStep) {
+	for i, step := range steps {
+		c.checkGuard(p, id, step.If)
+		for _, cause := range step.Causes {
+			c.checkGuard(p, id, cause.If)
+		}
+		c.checkCauseNames(p, id, "for", step.For, &step)
+		if step.If != nil && len(step.If.State) > 0 {
+			c.fail(p, id, "if: state is for causes; in a step, write for: %s", step.If.State[0])
+		}
+		hasCause := slices.ContainsFunc(step.For, func(entry string) bool { return !strings.HasPrefix(entry, "not ") })
+		if risk := c.unmarkedRisk(p, id, &step); risk != "" {
+			c.fail(p, id, "the step %q %s; mark it with risky: true", Shorten(step.Do+step.Recipe, maxQuotedStep), risk)
+		}
+		if step.Risky && !hasCause && decidingCheck(steps, i) < 0 {
+			c.fail(p, id, "the risky step %q needs for, or must directly follow the check that decides it",
+				Shorten(step.Do+step.Recipe, maxQuotedStep))
+		}
 	}
-	c.checkPremise(p, id, step.Assumes)
-	c.checkGuard(p, id, step.If, step.Stage)
 }
 
-func (c *checker) checkPremise(p position, id string, premise Premise) {
-	if premise != "" && !slices.Contains(premises, premise) {
-		c.fail(p, id, "invalid assumes %q; use server-down, just-began or router-offline", premise)
+// unmarkedRisk says what is risky about a step of the pack that is not marked so, or returns "". The steps of a recipe
+// are covered by the step that inserts it.
+func (c *checker) unmarkedRisk(p position, id string, step *RemediationStep) string {
+	if step.Risky || !c.set.builtin[p.file] || c.set.precompiled || c.set.recipes[id] != nil || step.Purpose.Looks() {
+		return ""
+	}
+	if step.Impact == diagnosis.ImpactRemove || step.Impact == diagnosis.ImpactReset {
+		return "removes or resets a member"
+	}
+	for _, risk := range c.set.clues.Risks {
+		if cachedExpr(risk.Value).matches(step.Do + "\n" + step.Command + "\n" + step.Recipe) {
+			return strings.ReplaceAll(risk.Name, "-", " ")
+		}
+	}
+	return ""
+}
+
+// maxQuotedStep is how much of a step an error quotes.
+const maxQuotedStep = 60
+
+// checkCauseNames checks that the entries under a key name shared causes, or those of a step.
+func (c *checker) checkCauseNames(p position, id, key string, entries []string, step *RemediationStep) {
+	for _, entry := range entries {
+		names, _ := parseCauses(entry)
+		for _, name := range names {
+			if step.cause(name) == nil && !slices.Contains(SharedCauses, SharedCause(name)) {
+				c.fail(p, id, "%s: unknown cause %q; give a cause this id, or use one of %s", key, name,
+					strings.Trim(fmt.Sprint(SharedCauses), "[]"))
+			}
+		}
 	}
 }
 
-// checkGuard checks that the conditions of a cause or a step use known names.
-func (c *checker) checkGuard(p position, id string, g *Guard, stage Stage) {
-	if stage != "" && !slices.Contains(stages, stage) {
-		c.fail(p, id, "invalid stage %q; use dns, connect, tls or response", stage)
-	}
+// checkGuard checks that a condition, which may be nil, uses known names.
+func (c *checker) checkGuard(p position, id string, g *Guard) {
 	if g == nil {
 		return
 	}
+	c.checkCauseNames(p, id, "state", g.State, &RemediationStep{})
 	for _, name := range g.Program {
 		if programKinds[name] == nil {
 			c.fail(p, id, "if: unknown program %q%s", name, didYouMean(name, programKinds))

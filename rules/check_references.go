@@ -167,7 +167,7 @@ func (c *checker) checkEffect(sig *Signature) {
 func (c *checker) checkRemediesAndVariants(dg *Diagnosis) {
 	c.checkLayerAndClass(dg.pos, dg.ID, dg.Layer, "")
 	c.checkRemedy(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
-	c.checkRemedy(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())
+	c.checkCauseAndStepGuards(dg.pos, dg.ID, dg.Causes.Get(), nil)
 	for _, confirm := range dg.Confirm.Get() {
 		c.checkCalls(dg.pos, dg.ID, confirm.Command)
 	}

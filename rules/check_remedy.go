@@ -5,10 +5,15 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // maxRemedySteps limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
 const maxRemedySteps = 100
+
+var purposes = []diagnosis.Purpose{
+	diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToInvestigate, diagnosis.ToRepair, diagnosis.ToConfirm, diagnosis.ToPrevent,
+}
 
 // checkRecipes validates every recipe.
 func (c *checker) checkRecipes() {
@@ -20,6 +25,9 @@ func (c *checker) checkRecipes() {
 		if len(r.Steps.Get()) == 0 {
 			c.fail(r.pos, id, "recipe has no steps")
 		}
+		if r.Purpose != "" && !slices.Contains(purposes, r.Purpose) {
+			c.fail(r.pos, id, "invalid purpose %q; use restore, check, investigate, repair, confirm or prevent", r.Purpose)
+		}
 		c.checkRemedy(r.pos, id, "steps", r.Steps.Get())
 		c.checkRemedy(r.pos, id, "prepare", r.Prepare)
 	}
@@ -28,8 +36,8 @@ func (c *checker) checkRecipes() {
 // checkRemedy validates the remediation steps in list, which the rule with the given ID defines under the YAML key
 // named key.
 func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep) {
+	c.checkStepConditions(p, id, list)
 	for _, t := range list {
-		c.checkStepConditions(p, id, t)
 		c.checkCalls(p, id, t.Command)
 		if _, ok := ParseVersionRange(t.Versions); !ok {
 			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, t.Versions)

@@ -6,17 +6,31 @@ import (
 	"sync"
 
 	"go.yaml.in/yaml/v3"
-
-	"zlog/internal/data/diagnosis"
 )
 
 // An spellingNormalizer replaces values that rule files may spell in more than one way with the spelling that zlog uses
 // internally. The decoder calls it after reading a struct. Former names of keys are listed in the yaml tags instead.
 type spellingNormalizer interface{ upgrade() }
 
-func (sig *Signature) upgrade() { sig.Operation = currentOperation(sig.Operation) }
-func (dg *Diagnosis) upgrade()  { renameOperations(dg.DependsOn) }
-func (g *Guard) upgrade()       { renameOperations(g.Operation) }
+func (sig *Signature) upgrade() {
+	sig.Operation = currentOperation(sig.Operation)
+	bindCauses(&sig.Causes, &sig.Steps)
+}
+
+func (dg *Diagnosis) upgrade() {
+	renameOperations(dg.DependsOn)
+	dg.upgradeSteps()
+	bindCauses(&dg.Causes, &dg.Remedy)
+}
+
+func (f *FaultText) upgrade() {
+	if after := f.ResolvedSteps.Get(); len(after) > 0 {
+		f.Steps.set(withStepsAfterRecovery(f.Steps.Get(), after))
+	}
+}
+
+func (r *Reason) upgrade() { bindCauses(&r.Causes, &r.Steps) }
+func (g *Guard) upgrade()  { renameOperations(g.Operation) }
 
 func (o *Operation) upgrade() {
 	o.Name = currentOperation(o.Name)
@@ -30,12 +44,6 @@ func (r *retryDefaults) upgrade() {
 
 // impactReset is how rule files spell diagnosis.ImpactReset, whose value is fixed by the JSON report.
 const impactReset = "reset"
-
-func (s *RemediationStep) upgrade() {
-	if s.Impact == impactReset {
-		s.Impact = diagnosis.ImpactReset
-	}
-}
 
 func currentOperation(name string) string { return cmp.Or(formerOperations()[name], name) }
 

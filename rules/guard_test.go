@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"go.yaml.in/yaml/v3"
+
 	"zlog/internal/data/diagnosis"
 )
 
@@ -88,9 +90,11 @@ func TestGuard_Causes(t *testing.T) {
 }
 
 func TestGuard_OpeningWords(t *testing.T) {
-	list := []Cause{{Cause: "it is down"}, {Cause: "`EOF` or `reset`: it hung up"}, {Cause: "with `read`: it was lost"}}
+	list := decoded[[]Cause](t, `["it is down", "'EOF' or 'reset': it hung up", "with 'read': it was lost"]`)
 	for text, want := range map[string][]string{
-		"":                      {"it is down", "`EOF` or `reset`: it hung up", "with `read`: it was lost"},
+		"": {
+			"it is down", "If the message contains `EOF` or `reset`: it hung up", "If the message contains `read`: it was lost",
+		},
 		"dial failed: EOF":      {"it hung up", "it is down"},
 		"thread 7 is not ready": {"it is down"},
 		"read tcp: i/o timeout": {"it was lost", "it is down"},
@@ -101,31 +105,24 @@ func TestGuard_OpeningWords(t *testing.T) {
 	}
 }
 
-func TestGuard_Steps(t *testing.T) {
-	denied := &Guard{Text: []string{"permission denied"}}
-	at := LineContext{set: newSet(), Text: "open /srv/x: Permission denied"}
-	steps, _ := at.filterAndPromoteSteps([]RemediationStep{
-		{Do: "Look."},
-		{Do: "If the text says `disk full`, make room."},
-		{Do: "Check the owner.", If: denied},
-		{Do: "With `permission denied`, correct the owner."},
-		{Do: "Stop it.", Warning: "It is an outage."},
-		{Do: "Move the file.", If: denied},
-	})
-	var got []string
-	for _, s := range at.expand(steps, nil) {
-		got = append(got, s.Do)
+// decoded reads YAML as a rule file is read. An apostrophe stands for a backquote.
+func decoded[T any](t *testing.T, text string) (value T) {
+	t.Helper()
+	var root yaml.Node
+	if err := yaml.Unmarshal([]byte(strings.ReplaceAll(text, "'", "`")), &root); err != nil {
+		t.Fatal(err)
 	}
-	want := []string{"Check the owner.", "Look.", "Correct the owner.", "Stop it.", "Move the file."}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+	d := &decoder{}
+	if d.read(root.Content[0], &value); len(d.errs) > 0 {
+		t.Fatal(d.errs)
 	}
+	return value
 }
 
 func TestGuard_UnknownNames(t *testing.T) {
 	_, err := loadGuardRules(t,
 		"    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n")
-	for _, want := range []string{`stage "tcp"`, `did you mean "router"`, `operation "login"`, `platform "bsd"`} {
+	for _, want := range []string{`"tcp-fails"`, `did you mean "router"`, `operation "login"`, `platform "bsd"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("error %v does not contain %s", err, want)
 		}

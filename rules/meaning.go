@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -115,22 +116,24 @@ func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 	return r
 }
 
-// Describe combines a signature and a reason, either of which may be nil. What the line confirms comes first. After
-// that the reason precedes the signature: an expired certificate says more than a failure to connect.
+// Describe combines a signature and a reason, either of which may be nil. The steps for a confirmed cause come first,
+// and those for an error that does not say what is wrong come last.
 func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
-	at.set = s
+	at.set, at.value = s, value
 	if sig != nil {
 		at.operation, at.program = sig.Operation, cmp.Or(at.program, sig.Program)
 	}
+	namesCause := false // the reason does
 	if r != nil {
 		m.Title, m.Summary, m.SeeAlso = Capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
-		steps, _ := at.filterAndPromoteSteps(r.Steps.Get())
+		steps, _ := at.selectSteps(at.offered(r.Steps.Get()))
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
-		at.Answered = append(slices.Clip(at.Answered), AsksReason)
-		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.Finds == AsksPeerReason }) {
-			at.Answered = append(at.Answered, AsksPeerReason) // asking once is enough
+		namesCause = len(confirmed) > 0 || r.Class != "" && r.Class != Refused && r.Class != Silence
+		at.settle(string(ErrorUnknown), Refuted)
+		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.isFor(PeerErrorUnknown) }) {
+			at.settle(string(PeerErrorUnknown), Refuted) // asking once is enough
 		}
 	}
 	if sig == nil {
@@ -145,7 +148,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	confirmed, possible := at.causesOf(sig)
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		m.Summary = ""
-		at.Answered = append(slices.Clip(at.Answered), AsksReason)
+		at.settle(string(ErrorUnknown), Refuted)
 	}
 	meaning := sig.Meaning.Get()
 	if at.Resolved {
@@ -161,28 +164,46 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Summary = "The message does not show its cause. One possibility: " + asSentence(sig.Title) + " " + m.Summary
 	}
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
-	steps, promoted := at.filterAndPromoteSteps(sig.Steps.Get())
+	steps, first := at.selectSteps(at.offered(sig.Steps.Get()))
 	// A confirmed cause that brings its own fix excludes the steps for the other causes.
-	acts := func(st RemediationStep) bool {
-		return st.Recipe == "" && (st.Command == "" || !s.isReadOnly(st.Command))
-	}
-	if len(confirmed) > 0 && slices.ContainsFunc(steps[:promoted], acts) && (r == nil || r.Class == "") {
-		always := slices.DeleteFunc(slices.Clone(steps[promoted:]), func(st RemediationStep) bool { return !st.Always })
-		steps, m.Steps = append(steps[:promoted:promoted], always...), nil
+	if len(confirmed) > 0 && slices.ContainsFunc(steps[:first], s.acts) && (r == nil || r.Class == "") {
+		steps, m.Steps = append(steps[:first:first], generic.Filter(steps[first:], func(st RemediationStep) bool {
+			return st.isFor(AnyCause) || st.Purpose == diagnosis.ToConfirm
+		})...), nil
 	}
 	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
-	if slices.ContainsFunc(confirmed, func(c Cause) bool { return c.Stage != "tls" }) {
-		promoted = len(steps)
+	explainsError := slices.ContainsFunc(confirmed, func(c Cause) bool { return !c.Requires("tls" + stageSuffix) })
+	if explainsError || !namesCause && !sig.Symptom {
+		first = len(steps)
 	}
-	// A signature with one cause is more specific than an error that does not say where the fault is.
-	if r != nil && r.Class == "" && len(sig.Causes.Get()) <= 1 && !sig.Symptom {
-		promoted = len(steps)
-	}
-	m.Steps = slices.Concat(at.fillFromLine(steps[:promoted], value), m.Steps, at.fillFromLine(steps[promoted:], value))
+	m.Steps = slices.Concat(at.fillFromLine(steps[:first], value), m.Steps, at.fillFromLine(steps[first:], value))
 	if sig.Bug != nil {
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
 	return m
+}
+
+// offered returns the steps that are for the version of the line, and that change nothing if none may.
+func (l *LineContext) offered(list []RemediationStep) []RemediationStep {
+	return slices.DeleteFunc(list, func(st RemediationStep) bool {
+		versions, _ := ParseVersionRange(st.Versions)
+		changes := st.Risky || st.Warning != "" || st.Recipe != "" || st.Command != "" && !l.set.isReadOnly(st.Command)
+		return !versions.Contains(l.Version) || l.readOnly && changes
+	})
+}
+
+// acts reports whether a step is a fix by itself.
+func (s *Set) acts(st RemediationStep) bool {
+	return st.Recipe == "" && !st.Purpose.Looks() && (st.Command == "" || !s.isReadOnly(st.Command))
+}
+
+// ConfirmedCause returns the one of some causes that the logs confirm, or nil.
+func (s *Set) ConfirmedCause(list []Cause, value ValueFunc, at LineContext) *Cause {
+	at.set, at.value = s, value
+	if confirmed, _ := at.classifyCauses(list); len(confirmed) == 1 {
+		return &confirmed[0]
+	}
+	return nil
 }
 
 // wordsOfUnprovenBug returns the message by which the line matches a bug that neither the message nor the version

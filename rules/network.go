@@ -102,8 +102,10 @@ type FaultText struct {
 	ResolvedHeadline string                  `yaml:"resolved-headline"`
 	Summary          string                  `yaml:"summary"`
 	ResolvedSummary  string                  `yaml:"resolved-summary"`
-	ResolvedSteps    Lazy[[]RemediationStep] `yaml:"resolved-steps"` // by default, Steps
+	ResolvedSteps    Lazy[[]RemediationStep] `yaml:",resolved-steps"` // use steps with for: resolved
 	Steps            Lazy[[]RemediationStep] `yaml:"steps"`
+
+	pos position
 }
 
 // add merges more, the network section of one rule file, into n. It reports errors to d.

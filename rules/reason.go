@@ -33,30 +33,6 @@ type Operation struct {
 	Success   []string `yaml:"success,works"`    // signatures that show that it succeeded
 }
 
-// Cause is a possible cause of a line, and how to check for it.
-type Cause struct {
-	Cause       string   `yaml:"cause" json:"cause"`
-	Check       string   `yaml:"check" json:"check"`
-	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // dropped if the log rules this out
-	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that confirm the cause
-	Stage       Stage    `yaml:"stage" json:"stage,omitempty"`               // dropped if this stage succeeded
-	Assumes     Premise  `yaml:"assumes" json:"assumes,omitempty"`           // dropped if the logs contradict this
-	After       []string `yaml:"after" json:"after,omitempty"`               // changes that make it the most likely
-	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
-	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the line at hand confirms the cause
-}
-
-// String returns the cause with its conditions and its check.
-func (c Cause) String() string {
-	if c.If != nil {
-		c.Cause = c.If.prefixWithConditions(c.Cause)
-	}
-	if c.Check == "" {
-		return c.Cause
-	}
-	return c.Cause + ": " + c.Check
-}
-
 // reasonIndex finds the reasons that occur in a text.
 type reasonIndex struct {
 	finder *multimatch.RecordFinder

@@ -2,31 +2,12 @@ package rules
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
-
-// A RemediationStep is one step of a procedure, or a reference to a recipe.
-type RemediationStep struct {
-	Do       string               `yaml:"do"`
-	Command  string               `yaml:"command"`
-	RunOn    string               `yaml:"run-on,machine"` // the host on which to perform the step
-	Warning  string               `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
-	Versions string               `yaml:"versions"`       // the OpenZiti versions that it applies to
-	Impact   diagnosis.StepImpact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
-	Member   string               `yaml:"member"`         // that member; by default, each affected node
-	Recipe   string               `yaml:"recipe"`         // a recipe to insert, which Do and Warning summarize
-	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
-
-	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
-	ConfirmedBy []string `yaml:"confirmed-by" json:",omitempty"` // texts that move the step to the front
-	Finds       Question `yaml:"finds" json:",omitempty"`        // dropped if the logs have answered this
-	Assumes     Premise  `yaml:"assumes" json:",omitempty"`      // dropped if the logs contradict this
-	Always      bool     `yaml:"always" json:",omitempty"`       // kept when a confirmed cause brings its own fix
-	Stage       Stage    `yaml:"stage" json:",omitempty"`        // dropped if this stage succeeded
-}
 
 // Recipe is a list of steps that several remedies share.
 type Recipe struct {
@@ -36,6 +17,8 @@ type Recipe struct {
 	Requires []string `yaml:"requires"` // what must be true before the first step
 	// Prepare holds requirements that have a command. Like Requires, they are shown only by "rules show".
 	Prepare []RemediationStep `yaml:"prepare"`
+	// Purpose is that of all its steps, unless the step that inserts it has one.
+	Purpose diagnosis.Purpose `yaml:"purpose"`
 	// Clustered says that the recipe is only for controllers that run Raft. A call of @cluster implies it.
 	Clustered bool `yaml:"clustered"`
 	// Setup: inserted once per remedy, and listed first by "rules show".
@@ -69,7 +52,13 @@ func (s *Set) Reasons() []*Reason {
 // ExpandSteps replaces the recipe references in list with their steps, for display without a log. Placeholders are left
 // unfilled.
 func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
-	return s.prepareUnfilledSteps((&LineContext{set: s}).expand(list, map[string]bool{}))
+	l := &LineContext{set: s, partial: true}
+	list = slices.Clone(list)
+	for i, st := range list {
+		_, tests := l.judgeAll(st.For, &st)
+		list[i] = st.withOpenTests(*copyOf(st.If), tests)
+	}
+	return s.prepareUnfilledSteps(l.expand(list, map[string]bool{}))
 }
 
 // prepareUnfilledSteps prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
@@ -110,7 +99,8 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 				Do: open.prefixWithConditions(t.Do), Command: t.Command, Machine: t.RunOn,
 				Danger: t.Warning, Versions: t.Versions,
 				Impact: t.Impact, Member: t.Member, OpenPlatform: len(open.Platform) > 0,
-				AsksRunning: t.Finds == AsksRunning,
+				Purpose: t.Purpose, Risky: t.Risky, AsksRunning: t.isFor(Stopped) && t.Purpose != diagnosis.ToRepair &&
+					t.Purpose != diagnosis.ToRestore,
 			})
 			continue
 		}
@@ -124,7 +114,8 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 			st.Do = open.prefixWithConditions(st.Do)
 			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
 			t.With.substituteInStep(&st)
-			st.Purpose, st.Risk, st.Versions = t.Do, t.Warning, intersectRanges(t.Versions, st.Versions)
+			st.Purpose, st.Risky = cmp.Or(t.Purpose, r.Purpose), t.Risky
+			st.Summary, st.Risk, st.Versions = t.Do, t.Warning, intersectRanges(t.Versions, st.Versions)
 			// a phrase such as "each of the others" names no member
 			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
 				st.Impact, st.Member = "", ""
@@ -204,16 +195,10 @@ func (s *Set) Steps(list []RemediationStep, value ValueFunc, at LineContext) []d
 	return at.fillFromLine(at.applicableSteps(list), value)
 }
 
-// applicableSteps drops the steps that the context rules out and keeps the others in order.
+// applicableSteps is selectSteps without the count.
 func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
-	var out []RemediationStep
-	for _, t := range list {
-		if a := l.checkApplicability(t.If, nil, t.Stage); !a.ruledOut && !l.isPointless(&t) {
-			t.If = &a.open
-			out = append(out, t)
-		}
-	}
-	return out
+	steps, _ := l.selectSteps(list)
+	return steps
 }
 
 // expandAndFillSteps expands steps and fills in values.
@@ -228,7 +213,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)
-		st.Purpose, st.Risk = Fill(st.Purpose, inProse), Fill(st.Risk, inProse)
+		st.Summary, st.Risk = Fill(st.Summary, inProse), Fill(st.Risk, inProse)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
 			st.Member = Substitute(st.Member, value.First)

@@ -53,12 +53,8 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 	case reflect.TypeFor[Condition]():
 		return object{"type": "object", "minProperties": 1, "properties": object{"hint": object{"type": "string"}},
 			"additionalProperties": b.define("condition", b.condition)}
-	case reflect.TypeFor[Question]():
-		return object{"enum": questions}
-	case reflect.TypeFor[Premise]():
-		return object{"enum": premises}
-	case reflect.TypeFor[Stage]():
-		return object{"enum": stages}
+	case reflect.TypeFor[diagnosis.Purpose]():
+		return object{"enum": purposes}
 	case reflect.TypeFor[OptionalBool]():
 		return object{"type": "boolean"}
 	case reflect.TypeFor[Text]():
@@ -152,6 +148,10 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 		}
 		if c := b.comments[t.Name()+"."+f.Name]; c != "" {
 			s = object{"allOf": []any{s}, "description": c}
+		}
+		if name == "" {
+			props[keys[1]] = object{"allOf": []any{s}, "deprecated": true}
+			continue
 		}
 		props[name] = s
 		for _, former := range keys[1:] {

@@ -64,7 +64,7 @@ func briefSteps(a *summary.Answer) *briefSection {
 		return s
 	}
 	s.heading = summary.StepsTitle(a.Finding)
-	for i, item := range summary.StepItems(a.StepsUpToFix(maxNextSteps)) {
+	for i, item := range summary.StepItems(a.NextSteps()) {
 		m := &markdownBuilder{}
 		m.writeStep(fmt.Sprintf("%d. ", i+1), item)
 		s.items = append(s.items, m.b.String())

@@ -68,7 +68,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		if d.Resolved {
 			stepsTitle = summary.StepsTitle(f)
 		}
-		if steps = a.StepsUpToFix(maxNextSteps); o.Verbose {
+		if steps = a.NextSteps(); o.Verbose {
 			steps = f.Remediation
 		}
 		switch {

@@ -186,7 +186,7 @@ func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 // addTopSteps adds the steps of the default answer. To keep the map near the top, a command is shown only for the
 // first step and for those that refer to it.
 func (h *htmlPage) addTopSteps(a *summary.Answer) {
-	h.TopSteps = slices.Clone(a.StepsUpToFix(maxNextSteps))
+	h.TopSteps = slices.Clone(a.NextSteps())
 	for i := range h.TopSteps {
 		s := &h.TopSteps[i]
 		if s.Collapsed > 0 {

@@ -129,7 +129,6 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	}
 	tw.stepList("To confirm", checks)
 	tw.sections(summary.CauseList("Alternative explanations", d.Alternatives.Get(), true))
-	tw.ruleSection("Prevention", d.Prevention)
 	tw.writeUnwrappedSection("References", d.References)
 
 	tw.heading("Definition", "")

@@ -58,9 +58,6 @@ func sarifRule(d *diagnosis.Diagnosis) object {
 		cause, check := sanitize(summary.EnsurePeriod(v.Cause)), sanitize(summary.EnsurePeriod(v.Check))
 		help = append(help, "Another possible cause: "+cause+" Check: "+check)
 	}
-	if d.Prevention != "" {
-		help = append(help, "Prevention: "+sanitize(d.Prevention))
-	}
 	rule := object{"id": d.ID, "shortDescription": object{"text": firstNonEmpty(d.Title)},
 		"fullDescription":      object{"text": firstNonEmpty(d.Cause, d.Title)},
 		"help":                 object{"text": strings.Join(help, "\n\n")},

@@ -21,10 +21,10 @@ signatures:
       - cause: The controller's host is down, or a firewall drops the connection.
       - cause: A proxy is responding in place of the controller.
     steps:
-      - do: Request the controller's version from the bootstrapper's host or container.
+      - repair: Request the controller's version from the bootstrapper's host or container.
         command: '@curl -k https://{controllerHost}:{controllerPort}/version'
         run-on: the bootstrapper's host
-      - do: >-
+      - repair: >-
           If there is no response, correct the controller host and port or restore access, then restart the
           bootstrapper.
         run-on: the bootstrapper's host
@@ -40,7 +40,7 @@ signatures:
     meaning: >-
       The bootstrapper exited because the controller is older than it supports. The message includes both versions.
     steps:
-      - do: Upgrade the controller, after reading the release notes for every intermediate version.
+      - prevent: Upgrade the controller, after reading the release notes for every intermediate version.
 
   - id: browzer-certificate-expires
     title: BrowZer's certificate expires within a week
@@ -52,7 +52,7 @@ signatures:
     capture: [certificate, remainingDays]
     meaning: Once it expires, browsers will reject every BrowZer application.
     steps:
-      - do: Check the expiration date, then renew the certificate with its issuer.
+      - check: Check the expiration date, then renew the certificate with its issuer.
         command: openssl x509 -noout -subject -enddate -in {certificate}
         run-on: the bootstrapper's host
 
@@ -75,19 +75,20 @@ signatures:
         if: {not-text: [has expired]}
       - cause: The certificate has expired or is served without its intermediate.
         confirmed-by: [certificate has expired]
+      - {id: expired, if: {text: [has expired]}}
     steps:
-      - do: Check which certificate the controller presents at that address.
+      - check: Check which certificate the controller presents at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
         run-on: the bootstrapper's host
-      - do: >-
+      - repair: >-
           If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
           listener's `alt_server_certs` and restart the controller.
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
-      - do: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
-        if: {not-text: [has expired]}
-      - do: Renew the certificate.
-        if: {text: [has expired]}
+      - repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+        for: not expired
+      - repair: Renew the certificate.
+        for: expired
 
   - id: browzer-certificate-not-trusted
     title: BrowZer does not trust the controller's or identity provider's certificate
@@ -109,15 +110,15 @@ signatures:
       - cause: The identity provider's certificate is private, or is served without its intermediate.
         check: request its `idp_issuer_base_url` with `curl`.
     steps:
-      - do: Check who issued the certificate at `ZITI_CONTROLLER_HOST`.
+      - check: Check who issued the certificate at `ZITI_CONTROLLER_HOST`.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
         run-on: the bootstrapper's host
-      - do: >-
+      - repair: >-
           If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
           listener's `alt_server_certs` and restart the controller.
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
-      - do: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+      - repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
     samples:
       match:
         - '{"code":"UNABLE_TO_VERIFY_LEAF_SIGNATURE","level":"error","message":"unable to verify the first certificate","stack":"Error: unable to verify the first certificate\n    at TLSSocket.onConnectSecure (node:_tls_wrap:1674:34)","timestamp":"2026-03-03T10:00:01.120Z","version":"0.70.0"}'
@@ -141,11 +142,11 @@ signatures:
       - cause: The bootstrapper could not reach the identity provider, so it had no token.
         check: '`error attempting to access IdP` precedes the message.'
     steps:
-      - do: Find the rejection reason in the controller's log at the same timestamp.
+      - investigate: Find the rejection reason in the controller's log at the same timestamp.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
-      - do: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
+        for: peer-error-unknown
+      - repair: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
         warning: changing a signer or auth policy can lock out the other identities that use it.
 
   - id: browzer-identity-provider-unreachable
@@ -162,10 +163,10 @@ signatures:
           `/.well-known/openid-configuration`.
       - cause: The provider is down, or its hostname does not resolve inside the container.
     steps:
-      - do: Request the provider's OIDC discovery document.
+      - repair: Request the provider's OIDC discovery document.
         command: '@curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration'
         run-on: the bootstrapper's host
-      - do: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.
+      - repair: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.
 
   - id: browzer-host-without-target
     title: BrowZer has no target for the requested hostname
@@ -180,7 +181,7 @@ signatures:
       - {times: 20, in: 1h}
     meaning: The request's Host header matches no `vhost` in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS`.
     steps:
-      - do: If the hostname is yours, add a target with that `vhost` and restart the bootstrapper.
+      - repair: If the hostname is yours, add a target with that `vhost` and restart the bootstrapper.
         run-on: the bootstrapper's host
 
   - id: browzer-targets-wrong
@@ -195,7 +196,7 @@ signatures:
     meaning: >-
       The bootstrapper exited because an entry in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS` is invalid.
     steps:
-      - do: Review the targets, correct the property that the message names and restart the bootstrapper.
+      - check: Review the targets, correct the property that the message names and restart the bootstrapper.
         command: printf %s "$ZITI_BROWZER_BOOTSTRAPPER_TARGETS" | jq .
         run-on: in the bootstrapper's environment
 
@@ -209,15 +210,17 @@ signatures:
       - 'listen EADDRINUSE: address already in use %s' # Node.js
     meaning: A Node.js server, such as the BrowZer bootstrapper, failed to bind the logged address.
     causes:
-      - cause: The container runs as a non-root user, which cannot bind ports below 1024.
+      - id: eacces
+        cause: The container runs as a non-root user, which cannot bind ports below 1024.
         if: {text: [EACCES]}
-      - cause: Another process is using the port.
+      - id: eaddrinuse
+        cause: Another process is using the port.
         check: run `sudo ss -ltnp`.
         if: {text: [EADDRINUSE]}
     steps:
-      - do: Configure a listen port above 1023 and publish it as 443.
-        if: {text: [EACCES]}
-      - do: Find the process that is using the port, and move it or this server to another port.
+      - repair: Configure a listen port above 1023 and publish it as 443.
+        for: eacces
+      - check: Find the process that is using the port, and move it or this server to another port.
         command: '@show-ports'
         run-on: the server's host
-        if: {text: [EADDRINUSE]}
+        for: eaddrinuse

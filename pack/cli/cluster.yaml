@@ -28,9 +28,9 @@ signatures:
     meaning: >-
       The request used the transit router API for an edge router or for one created with `ziti fabric create router`.
     steps:
-      - do: If it is an edge router, update it with the edge router command.
+      - repair: If it is an edge router, update it with the edge router command.
         command: ziti edge update edge-router --help
-      - do: Otherwise, update it with the fabric command.
+      - repair: Otherwise, update it with the fabric command.
         command: ziti fabric update router --help
 
   - id: controller-without-administrator
@@ -51,22 +51,23 @@ signatures:
           is missing.
         check: the file at the configured `db` path is only minutes old.
     steps:
-      - do: If this controller was in use before, check its data path and locate the original data.
+      - check: If this controller was in use before, check its data path and locate the original data.
         command: "@read-config ziti-controller | grep -nE '^db:'"
         run-on: the controller's host
         warning: >-
           do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
-      - do: >-
+      - repair: >-
           If the original data is elsewhere, stop the controller, fix the path or remount the volume, and start the
           controller.
         run-on: the controller's host
-      - do: If this is a new standalone controller, stop the service, create the administrator, then start the service.
+      - repair: >-
+          If this is a new standalone controller, stop the service, create the administrator, then start the service.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
-      - do: >-
+      - repair: >-
           If this is a new cluster member, replace `db` with a `cluster` section (`raft` before 1.4) and start it. It
           then waits to be initialized or added to a cluster.
         run-on: the controller's host
@@ -89,9 +90,10 @@ signatures:
       - cause: The command used a different controller's data.
         check: review `db` or `cluster.dataDir` in the configuration.
     steps:
-      - do: Log in with the username and password from the original setup.
+      - repair: Log in with the username and password from the original setup.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: If the credentials are lost, stop the controller, back up its database file and add a debug administrator.
+      - repair: >-
+          If the credentials are lost, stop the controller, back up its database file and add a debug administrator.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.newuser|an unused username} {.password}
         run-on: the sole controller's host, as the service user
         warning: >-
@@ -120,13 +122,13 @@ signatures:
       - cause: The username is shorter than four characters, or its variable is empty.
         if: {text: [username must]}
     steps:
-      - do: If the controller is standalone, stop the service and initialize it with longer values.
+      - repair: If the controller is standalone, stop the service and initialize it with longer values.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
-      - do: If this is the first member of a new cluster, initialize it with longer values while it is running.
+      - repair: If this is the first member of a new cluster, initialize it with longer values while it is running.
         command: "@cluster init {.username|the username} {.password} 'Default Admin'"
         run-on: the controller's host
         warning: do not run this on any other member. It would bootstrap a second cluster.
@@ -148,13 +150,14 @@ signatures:
       - cause: The controller was initialized separately and bootstrapped its own cluster.
         check: '`ziti agent cluster list` shows only this controller.'
     steps:
-      - do: Check whether the controller is already a member of the intended cluster. If it is, stop here.
+      - check: Check whether the controller is already a member of the intended cluster. If it is, stop here.
         command: '@cluster list'
         run-on: the controller's host
-      - do: If it was initialized by mistake, confirm that it does not hold your identities and services.
+      - check: If it was initialized by mistake, confirm that it does not hold your identities and services.
         command: ziti edge list identities
         warning: >-
           the next steps erase this controller's data. Make sure the CLI is logged in to this exact controller when
           you check.
       - recipe: recipe-fresh-data
+        risky: true # REVIEW
     references: ["https://github.com/openziti/ziti/issues/2221"]

@@ -22,12 +22,12 @@ signatures:
       - cause: Console files are missing after an upgrade.
         check: run `ls /opt/openziti/share/console`.
     steps:
-      - do: Open `https://HOST:PORT/zac/` and force a reload with Ctrl+Shift+R.
+      - repair: Open `https://HOST:PORT/zac/` and force a reload with Ctrl+Shift+R.
         run-on: in the browser
-      - do: If the page is still blank, check that `index.html` and several `.js` files are installed.
+      - check: If the page is still blank, check that `index.html` and several `.js` files are installed.
         command: ls -l /opt/openziti/share/console
         run-on: the controller's host
-      - do: If files are missing, reinstall the console.
+      - repair: If files are missing, reinstall the console.
         command: sudo apt install --reinstall "$(dpkg-query -W openziti-console | tr '\t' =)"
         run-on: the controller's host
     see-also: These messages appear on the Console tab of the browser's developer tools (F12).
@@ -48,13 +48,13 @@ signatures:
       - cause: A reverse proxy or ingress, such as Traefik, has no route for this hostname.
         check: the console loads directly from the controller's address.
     steps:
-      - do: Check the console binding and its file location.
+      - check: Check the console binding and its file location.
         command: "@read-config ziti-controller | grep -nE -A4 'binding: (zac|spa)'"
         run-on: the controller's host
-      - do: If the files are missing, install the console.
+      - repair: If the files are missing, install the console.
         command: sudo apt install openziti-console
         run-on: the controller's host
-      - do: If the files are present, route the hostname to the controller with TLS passthrough.
+      - repair: If the files are present, route the hostname to the controller with TLS passthrough.
         run-on: the proxy
 
   - id: console-login-failed
@@ -78,16 +78,16 @@ signatures:
       - cause: The controller is down or uses an internal address, such as a container name.
         check: inspect the request on the Network tab of the developer tools (F12).
     steps:
-      - do: >-
+      - repair: >-
           Open `https://HOST:PORT/edge/management/v1/version` in a new tab. A certificate warning or no response
           explains the failure.
         run-on: in the browser
-      - do: If the controller responds, test the credentials with the CLI, which prompts for the password.
+      - check: If the controller responds, test the credentials with the CLI, which prompts for the password.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: Find the rejection reason in the controller's log.
+      - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
+        for: peer-error-unknown
 
   - id: second-factor-code-refused
     title: MFA (TOTP) code was rejected
@@ -107,11 +107,11 @@ signatures:
         check: compare the account name in the authenticator app.
       - cause: The code was mistyped, or is more than about a minute old.
     steps:
-      - do: Enter the next code as soon as it appears.
-      - do: Compare the controller's clock with the phone's.
+      - repair: Enter the next code as soon as it appears.
+      - check: Compare the controller's clock with the phone's.
         command: '@show-clock'
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If the phone is lost, use a recovery code or ask an administrator to reset MFA under Identities in the
           console.
         run-on: in an administrator's browser
@@ -138,8 +138,10 @@ signatures:
         check: look at `isMfaEnabled` in `ziti edge list identities 'name="IDENTITY"' -j`.
         if: {text: [has not be started, not enrolled]}
     steps:
-      - do: Re-enroll the identity in MFA from the client that uses it.
-      - do: If enrollment fails with `already exists`, ask an administrator to use `Reset MFA` in the console first.
+      - repair: Re-enroll the identity in MFA from the client that uses it.
+        risky: true # REVIEW
+        for: any
+      - repair: If enrollment fails with `already exists`, ask an administrator to use `Reset MFA` in the console first.
         warning: verify who is asking before you reset MFA. Without it, the device alone can authenticate.
 
   - id: totp-token-needs-oidc
@@ -154,7 +156,7 @@ signatures:
       The client requested a TOTP token for MFA posture checks, but it has a legacy API session. Its MFA enrollment is
       unaffected.
     steps:
-      - do: Authenticate the client with OIDC, or submit the code to `/edge/client/v1/authenticate/mfa` instead.
+      - repair: Authenticate the client with OIDC, or submit the code to `/edge/client/v1/authenticate/mfa` instead.
     samples:
       match:
         - '{"level":"error","msg":"INVALID_BACKING_TOKEN_TYPE - The backing token type is invalid"}'
@@ -179,11 +181,11 @@ signatures:
       - cause: The management API and the client API use different ports.
         check: review the controller's `web` configuration.
     steps:
-      - do: Check whether a controller responds at this address.
+      - check: Check whether a controller responds at this address.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
-      - do: Enter the URL as `https://HOST:PORT`, with no trailing path.
+      - repair: Enter the URL as `https://HOST:PORT`, with no trailing path.
         run-on: in the browser
-      - do: If the console is standalone, check that its host reaches the controller by the same hostname.
+      - check: If the console is standalone, check that its host reaches the controller by the same hostname.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
         run-on: the console's host
 
@@ -202,9 +204,9 @@ signatures:
       - cause: The variable is set for a different user or is not passed to the container.
         check: run `docker inspect CONTAINER | grep ZAC_`.
     steps:
-      - do: Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://HOST:PORT`.
+      - repair: Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://HOST:PORT`.
         run-on: the console's host
-      - do: If you do not need a standalone console, use the controller's at `https://HOST:PORT/zac/`.
+      - repair: If you do not need a standalone console, use the controller's at `https://HOST:PORT/zac/`.
         run-on: in the browser
 
   - id: console-session-over
@@ -229,11 +231,11 @@ signatures:
           administrators.
         check: the console works directly at the controller's address.
     steps:
-      - do: Log in again.
+      - repair: Log in again.
         run-on: in the browser
-      - do: If the login page returns immediately, bypass any proxy and log in at `https://HOST:PORT/zac/`.
+      - repair: If the login page returns immediately, bypass any proxy and log in at `https://HOST:PORT/zac/`.
         run-on: in the browser
-      - do: If the error persists, check whether the identity is an administrator, and switch to one that is.
+      - check: If the error persists, check whether the identity is an administrator, and switch to one that is.
         command: ziti edge list identities -j 'name="{.name}"'
 
   - id: console-cluster-notice
@@ -268,11 +270,11 @@ signatures:
       The auth policy requires MFA, but the identity has not enrolled in TOTP. The console cannot enroll it during
       login.
     steps:
-      - do: Enroll in MFA from a desktop or mobile client that has this identity.
-      - do: >-
+      - repair: Enroll in MFA from a desktop or mobile client that has this identity.
+      - repair: >-
           If no client has it, use the API under `/edge/client/v1`, which allows enrollment before MFA is complete. POST
           to `/authenticate`, then to `/current-identity/mfa` with the returned token in the `zt-session` header.
-      - do: >-
+      - repair: >-
           GET `/current-identity/mfa`, add its `provisioningUrl` to an authenticator app, and POST a `code` to
           `/current-identity/mfa/verify`.
 
@@ -295,15 +297,16 @@ signatures:
         confirmed-by: [Failed to get ziti session ID]
       - cause: The provider is unreachable from the browser or blocks cross-origin requests.
         check: look at the Console tab of the developer tools (F12).
+      - {id: failed-get-ziti, if: {text: [Failed to get ziti session ID]}}
     steps:
-      - do: Check the signer's provider URL and client ID.
+      - check: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
-      - do: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
+      - check: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
         command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
-      - do: Allow the console's origin, and `https://HOST:PORT/zac/callback` as a redirect URI.
+      - repair: Allow the console's origin, and `https://HOST:PORT/zac/callback` as a redirect URI.
         run-on: in the identity provider's settings
-        if: {not-text: [Failed to get ziti session ID]}
+        for: not failed-get-ziti
 
   - id: browser-cross-origin-refused
     title: 'Browser blocked a controller request: CORS policy'
@@ -327,13 +330,13 @@ signatures:
       - cause: The blocked request went to the identity provider instead of the controller.
         check: if the URL in the error is the provider's, the provider must allow the console's origin.
     steps:
-      - do: Check that `https://HOST:PORT/edge/management/v1/version` opens in a new tab without a warning.
+      - check: Check that `https://HOST:PORT/edge/management/v1/version` opens in a new tab without a warning.
         run-on: in the browser
-      - do: Check that the response has exactly one CORS header.
+      - check: Check that the response has exactly one CORS header.
         command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
-      - do: If the header appears twice, remove it from the proxy's configuration.
+      - repair: If the header appears twice, remove it from the proxy's configuration.
         run-on: the proxy
-      - do: Use the controller's own console at `https://HOST:PORT/zac/` to avoid CORS entirely.
+      - repair: Use the controller's own console at `https://HOST:PORT/zac/` to avoid CORS entirely.
         run-on: in the browser
 
   - id: browser-certificate-warning
@@ -363,14 +366,14 @@ signatures:
       - cause: A different server is responding.
         check: the issuer is not your CA.
     steps:
-      - do: Verify that the certificate belongs to the controller.
+      - check: Verify that the certificate belongs to the controller.
         command: '@inspect-certificate {.host} {.port}'
-      - do: >-
+      - repair: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart
           the controller.
         run-on: the controller's host
         warning: do not change `server_cert`, which devices and routers need to connect. Back up the configuration first.
-      - do: If this is a lab, accept the browser's warning.
+      - repair: If this is a lab, accept the browser's warning.
         run-on: in the browser
         warning: >-
           do not continue until you have verified the certificate. The server will receive the administrator's
@@ -393,7 +396,7 @@ signatures:
       - cause: The port does not use TLS or belongs to another process.
         check: run `sudo ss -ltnp`.
     steps:
-      - do: >-
+      - repair: >-
           Retry with the right ALPN protocol: `ziti-edge` for a router's edge listener, `ziti-ctrl` for the control
           channel or `ziti-link` for links.
         command: openssl s_client -connect {.host}:{.port} -alpn ziti-edge -showcerts </dev/null

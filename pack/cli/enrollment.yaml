@@ -26,16 +26,19 @@ signatures:
       - cause: An identity provider's token failed verification or lacks a name or ID claim (2.0 and later).
         check: the controller logs an error about the token.
     steps:
-      - do: Look for an identity file (`.json`) from an earlier enrollment, and use it if there is one.
+      - check: Look for an identity file (`.json`) from an earlier enrollment, and use it if there is one.
         run-on: the device
-      - do: >-
+      - repair: >-
           If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, delete its unused
           enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-      - do: Enroll the device with the new token.
-      - do: If the token is for a router that has no working certificate, re-enroll the router instead.
+        risky: true # REVIEW
+      - repair: Enroll the device with the new token.
+      - repair: If the token is for a router that has no working certificate, re-enroll the router instead.
         command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
         warning: do not run this for a working router. It immediately revokes the router's certificate.
+        risky: true # REVIEW
+        for: any
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
@@ -57,16 +60,19 @@ signatures:
       - cause: The clock on the device is wrong.
         check: run `date -u`.
         if: {not-text: [ENROLLMENT_EXPIRED, The window for this enrollment]}
+      - {id: enrollment-expired, if: {text: [ENROLLMENT_EXPIRED, The window for this enrollment]}}
     steps:
-      - do: Check the device's clock.
+      - check: Check the device's clock.
         command: '@show-clock'
         run-on: the device
-        if: {not-text: [ENROLLMENT_EXPIRED, The window for this enrollment]}
-      - do: Create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
+        for: not enrollment-expired
+      - repair: Create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-      - do: If the token is for a router, re-enroll the router instead.
+        risky: true # REVIEW
+      - repair: If the token is for a router, re-enroll the router instead.
         command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
         warning: do not run this for an enrolled router. It immediately revokes the router's certificate.
+        risky: true # REVIEW
     see-also: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
 
   - id: enrol-token-signed-by-another
@@ -91,17 +97,19 @@ signatures:
       - cause: Antivirus software or a corporate proxy is intercepting TLS.
         check: the certificate's issuer is that product.
     steps:
-      - do: Check which certificate the device receives.
+      - check: Check which certificate the device receives.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the device
-      - do: >-
+      - repair: >-
           If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate
           authentication also requires this.
         run-on: the proxy
-      - do: >-
+      - repair: >-
           If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, delete its unused
           enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+        risky: true # REVIEW
+        for: any
 
   - id: enrol-controller-not-reached
     title: Device cannot reach the controller to enroll
@@ -119,17 +127,17 @@ signatures:
         check: look at the address in the error.
       - cause: The controller is down or blocked by a firewall.
         check: run `curl -sk https://HOST:PORT/edge/client/v1/version`.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Test the controller address shown in the error.
+      - check: Test the controller address shown in the error.
         command: '@curl -sk https://{.host}:{.port}/edge/client/v1/version'
         run-on: the device
-      - do: >-
+      - repair: >-
           If the hostname does not resolve, add it to DNS or the hosts file. The device also needs it after
           enrollment.
         run-on: the device
-        stage: dns
-      - do: >-
+        for: dns-fails
+      - repair: >-
           If the controller advertises the wrong address, correct both `edge.api.address` and the matching `bindPoints`
           address, restart the controller and create a new token.
         run-on: the controller's host
@@ -157,13 +165,13 @@ signatures:
       - cause: A proxy does not forward `/.well-known/est/cacerts` or `/edge/client/v1`.
         check: run `curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80`.
     steps:
-      - do: Check that the CA bundle endpoint returns base64 data.
+      - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
         run-on: the device
-      - do: Check the certificate's SANs and validity dates.
+      - check: Check the certificate's SANs and validity dates.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the device
-      - do: Fix the certificate or proxy, then retry with the same token, which is still unused.
+      - repair: Fix the certificate or proxy, then retry with the same token, which is still unused.
     see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
 
   - id: enrol-file-not-usable
@@ -190,18 +198,20 @@ signatures:
       - cause: The file is an identity file (`.json`), so the device is already enrolled.
         check: run `head -c 20 FILE`.
         if: {not-text: [jwt file does not exist, no jwt provided]}
+      - {id: jwt-file-does, if: {text: [jwt file does not exist, no jwt provided]}}
     steps:
-      - do: Pass the correct path to the `.jwt` file. A successful enrollment deletes that file.
-        if: {text: [jwt file does not exist, no jwt provided]}
-      - do: Check that the file contains a single line starting with `eyJ`.
+      - repair: Pass the correct path to the `.jwt` file. A successful enrollment deletes that file.
+        for: jwt-file-does
+      - check: Check that the file contains a single line starting with `eyJ`.
         command: head -c 20 {.file|the token file}
         run-on: the device
-        if: {not-text: [jwt file does not exist, no jwt provided]}
-      - do: >-
+        for: not jwt-file-does
+      - repair: >-
           If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, delete its
           unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        always: true
+        for: any
+        risky: true # REVIEW
 
   - id: enrol-output-is-the-token
     title: Enrollment output path would overwrite the JWT
@@ -214,7 +224,7 @@ signatures:
       - unexpected configuration. cannot infer '%s' flag if the jwt file ends in .json # ziti/enroll/enroll_identity.go
     meaning: The command stopped before enrolling because the identity file needs its own path.
     steps:
-      - do: Pass the enrollment token, not an identity file, and name a new output file with `-o`.
+      - repair: Pass the enrollment token, not an identity file, and name a new output file with `-o`.
         command: ziti edge enroll {.file|the token file} -o {.newfile|a name for the identity file}.json
         run-on: the device
         warning: do not name an existing identity file. It would be overwritten, and its private key lost.
@@ -237,14 +247,17 @@ signatures:
         check: run `df -h DIR`.
         confirmed-by: [no space left on device]
     steps:
-      - do: Check that the output directory is writable and has free space.
+      - check: Check that the output directory is writable and has free space.
         command: df -h {.folder|the directory}; ls -ld {.folder|the directory}
         run-on: the device
-      - do: Delete the orphaned authenticator. Find its ID with `ziti edge list authenticators 'identity="IDENTITYID"'`.
+      - repair: >-
+          Delete the orphaned authenticator. Find its ID with `ziti edge list authenticators 'identity="IDENTITYID"'`.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
-      - do: Create a new token and re-enroll.
+        risky: true # REVIEW
+      - repair: Create a new token and re-enroll.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+        risky: true # REVIEW
 
   - id: enrol-own-certificate-refused
     symptom: true
@@ -260,7 +273,8 @@ signatures:
       - The certificate is expected to contain and externalId, which was not found # controller/apierror/messages.go
     meaning: No registered CA both matches the device's certificate and allows enrollment.
     causes:
-      - cause: No third-party CA is registered.
+      - id: no-cas-are
+        cause: No third-party CA is registered.
         if: {text: [No CAs are valid]}
       - cause: The CA is unverified or has enrollment disabled.
         check: >-
@@ -275,17 +289,18 @@ signatures:
       - cause: The certificate does not match the CA's external ID claim.
         check: look at `externalIdClaim` in `ziti edge list cas -j`.
         confirmed-by: ['externalId, which was not found']
+      - {id: external-id-which, if: {text: ['externalId, which was not found']}}
     steps:
-      - do: Check the CA's flags and the certificate's issuer.
+      - check: Check the CA's flags and the certificate's issuer.
         command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
-      - do: Register the CA with `ziti edge create ca` and `--autoca --auth`, then run `ziti edge verify ca`.
+      - repair: Register the CA with `ziti edge create ca` and `--autoca --auth`, then run `ziti edge verify ca`.
         warning: '`--autoca` grants an identity to anyone holding a certificate from this CA.'
-        if: {text: [No CAs are valid]}
-      - do: Issue the device a certificate that contains the CA's external ID claim.
-        if: {text: ['externalId, which was not found']}
-      - do: If the CA is unverified, verify it with its private key.
+        for: no-cas-are
+      - repair: Issue the device a certificate that contains the CA's external ID claim.
+        for: external-id-which
+      - check: If the CA is unverified, verify it with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
-      - do: >-
+      - repair: >-
           If enrollment is disabled, enable `--ottca` for per-identity tokens or `--autoca` for any certificate from
           this CA.
         command: ziti edge update ca {.name|the CA name} --ottca
@@ -314,8 +329,8 @@ signatures:
       - cause: The certificate was copied from another device.
         check: search the authenticators for its SHA-1 fingerprint, in lower case without colons.
     steps:
-      - do: Use the existing identity. Users should log in instead of enrolling.
-      - do: If two devices share a certificate, issue a separate one for this device.
+      - repair: Use the existing identity. Users should log in instead of enrolling.
+      - repair: If two devices share a certificate, issue a separate one for this device.
 
   - id: enrol-not-allowed
     symptom: true
@@ -335,17 +350,18 @@ signatures:
         check: run `ziti edge list ext-jwt-signers -j`.
       - cause: The auth policy for new identities does not allow the resulting authentication method.
         check: look for the policy in the controller's log.
+      - {id: does-not-allow, if: {text: [does not allow this enrollment]}}
     steps:
-      - do: Find the rejection reason in the controller's log.
+      - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
-      - do: >-
+        for: peer-error-unknown
+      - repair: >-
           If the signer should allow this enrollment, update it with `--enroll-to-cert` or `--enroll-to-token`, and
           choose an `--enroll-auth-policy` that allows the same method and, for tokens, this signer.
         warning: anyone with a valid token from this provider can then create an identity.
-        if: {text: [does not allow this enrollment]}
-      - do: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
+        for: does-not-allow
+      - repair: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
   - id: enrol-router-file-for-a-device
@@ -359,14 +375,14 @@ signatures:
       - enrollment method 'trott' is not supported # sdk-golang/enroll/enroll.go
     meaning: This command enrolls devices and users, but the token was issued for a router. The token remains valid.
     steps:
-      - do: Enroll the router from its service's working directory.
+      - repair: Enroll the router from its service's working directory.
         command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: do not run this on a working router. It overwrites the router's certificate files.
-      - do: After enrolling as root, give the files to the service account.
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-      - do: If you meant to enroll a device, create an identity for it.
+      - repair: If you meant to enroll a device, create an identity for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
   - id: enrol-request-not-signed
@@ -386,12 +402,13 @@ signatures:
       - cause: The certificate and key in `edge.enrollment.signingCert` do not match.
         check: the cause contains `could not sign cert`.
         confirmed-by: [could not sign cert]
+      - {id: could-not-sign, if: {text: [could not sign cert]}}
     steps:
-      - do: >-
+      - repair: >-
           If the CSR is at fault, retry with a current client: `ziti edge enroll` for an identity, or `ziti router
           enroll` for a router.
-        if: {not-text: [could not sign cert]}
-      - do: >-
+        for: not could-not-sign
+      - repair: >-
           If signing failed, point `edge.enrollment.signingCert` to the original certificate and key, then restart the
           controller.
         run-on: the controller's host

@@ -15,7 +15,7 @@ signatures:
       Role attributes on identities, services and routers are plain words. The `#` and `@` prefixes belong only in
       policies. Nothing was changed.
     steps:
-      - do: Retry without the prefix, as in this example for an identity.
+      - repair: Retry without the prefix, as in this example for an identity.
         command: ziti edge update identity {.name|the identity name} -a {.role1|the first role},{.role2|the second role}
         warning: >-
           this replaces the whole attribute list. Include every attribute the identity needs, or it will lose access.
@@ -32,9 +32,11 @@ signatures:
     causes:
       - cause: The prefix was omitted.
     steps:
-      - do: Add the prefix and quote the role, as in this example for a Dial policy.
+      - repair: Add the prefix and quote the role, as in this example for a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles '#{.service-role|the service role}' --identity-roles '#{.identity-role|the identity role}'
         warning: do not use `#all` unless you mean to grant access to every identity or service.
+        risky: true # REVIEW
+        for: any
 
   - id: cli-policy-type-unknown
     title: 'Invalid service policy type: must be Dial or Bind'
@@ -46,8 +48,10 @@ signatures:
       - 'Invalid policy type ''%s''. Valid values: [Bind, Dial]' # ziti/cmd/edge/create_service_policy.go
     meaning: The second argument must be `Dial` to access a service or `Bind` to host it. No policy was created.
     steps:
-      - do: Retry with a valid policy type.
+      - repair: Retry with a valid policy type.
         command: ziti edge create service-policy {.policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
+        risky: true # REVIEW
+        for: any
 
   - id: cli-data-is-no-json
     title: CLI has no valid JSON for the config data
@@ -67,9 +71,9 @@ signatures:
       - cause: The JSON has a missing or extra comma or bracket.
         check: run `jq . FILE.json`.
     steps:
-      - do: Save the JSON to a file and validate it.
+      - repair: Save the JSON to a file and validate it.
         command: jq . {.file|the JSON file without .json}.json
-      - do: Pass the file with `-f`, as in this example for a new config.
+      - repair: Pass the file with `-f`, as in this example for a new config.
         command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}.json
 
   - id: cli-document-not-valid
@@ -89,31 +93,34 @@ signatures:
       - The pagination properties provided are invalid # foundation/errorz/messages.go
     meaning: The request failed validation, and nothing was changed.
     causes:
-      - cause: >-
+      - id: jwks-endpoint-in
+        cause: >-
           Its `jwksEndpoint` was empty. Before 1.6.1, `ziti edge update ext-jwt-signer` drops the value of
           `--jwks-endpoint` (openziti/ziti#3035).
         if: {text: ['jwksEndpoint in body must be of type uri: ""']}
-      - cause: The config lacks a property that its type's schema requires in combination with the others.
+      - id: must-validate-then
+        cause: The config lacks a property that its type's schema requires in combination with the others.
         if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
       - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
         check: look at `schema` in `ziti edge list config-types -j 'name="TYPE"'`.
         if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied]}
-      - cause: The request body is larger than the controller's limit.
+      - id: exceeds-maximum-accepted
+        cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.
         if: {text: [exceeds the maximum accepted size]}
     steps:
-      - do: Set the endpoint with CLI 1.6.1 or later, or in the console.
-        if: {text: ['jwksEndpoint in body must be of type uri: ""']}
-      - do: >-
+      - repair: Set the endpoint with CLI 1.6.1 or later, or in the console.
+        for: jwks-endpoint-in
+      - repair: >-
           Add the property, or correct its name. In `host.v1` and `host.v2`, `forwardPort` needs `allowedPortRanges`,
           `forwardAddress` needs `allowedAddresses`, and `forwardProtocol` needs `allowedProtocols`. Without them, set
           `port`, `address` and `protocol`.
-        if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
-      - do: Send less data in one request.
-        if: {text: [exceeds the maximum accepted size]}
-      - do: Correct the field named in the error. For a config, compare it with its type's schema.
+        for: must-validate-then
+      - repair: Send less data in one request.
+        for: exceeds-maximum-accepted
+      - repair: Correct the field named in the error. For a config, compare it with its type's schema.
         command: ziti edge list config-types -j 'name="{.type}"'
-      - do: If you did not set that field, switch to the CLI version that matches the controller.
+      - repair: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
 
   - id: api-request-body-not-read
@@ -129,8 +136,8 @@ signatures:
       - cause: The connection was dropped or timed out while the request was being sent.
         check: read `cause` in the response.
     steps:
-      - do: Retry the request.
-      - do: If it fails again, check the timeouts and size limits of any proxy in front of the controller.
+      - repair: Retry the request.
+      - check: If it fails again, check the timeouts and size limits of any proxy in front of the controller.
     samples:
       match:
         - '{"level":"error","msg":"COULD_NOT_READ_BODY - The body of the request could not be read"}'
@@ -151,9 +158,9 @@ signatures:
       - cause: A field name is wrong.
         check: list the field names with `ziti edge list identities -j 'true limit 1'`.
     steps:
-      - do: Wrap the filter in single quotes and each value in double quotes.
+      - repair: Wrap the filter in single quotes and each value in double quotes.
         command: ziti edge list identities 'name contains "{.part}"'
-      - do: If you use cmd or PowerShell before 7.3, escape each inner quote with a backslash.
+      - repair: If you use cmd or PowerShell before 7.3, escape each inner quote with a backslash.
 
   - id: cli-delete-system-entity
     title: A system entity cannot be deleted
@@ -166,7 +173,7 @@ signatures:
       The controller maintains this entity itself, and nothing was deleted. It creates a system edge router policy for
       each router whose tunneler is enabled.
     steps:
-      - do: Leave it in place. It is removed when its router is deleted or the router's tunneler is disabled.
+      - repair: Leave it in place. It is removed when its router is deleted or the router's tunneler is disabled.
     samples:
       match: ['{"level":"error","msg":"request failed","error":"cannot delete system edgeRouterPolicy in a non-system context (id=k3Xa)"}']
 
@@ -182,7 +189,8 @@ signatures:
     meaning: >-
       The controller protects the default administrator, router identities and system entities. Nothing was deleted.
     causes:
-      - cause: The controller maintains this entity itself, such as a router's system edge router policy.
+      - id: cannot-delete-system
+        cause: The controller maintains this entity itself, such as a router's system edge router policy.
         if: {text: [cannot delete system]}
       - cause: The identity is the default administrator.
         check: look at `isDefaultAdmin` in `ziti edge list identities -j 'name="NAME"'`.
@@ -191,21 +199,23 @@ signatures:
         check: run `ziti edge list edge-routers 'name="NAME"'`.
         confirmed-by: [cannot delete router identity]
         if: {not-text: [cannot delete system]}
+      - {id: cannot-delete-router, if: {text: [cannot delete router identity]}}
     steps:
-      - do: Leave the system entity in place.
-        if: {text: [cannot delete system]}
-      - do: Check for a router with this name.
+      - repair: Leave the system entity in place.
+        for: cannot-delete-system
+      - check: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
-        if: {not-text: [cannot delete router identity, cannot delete system]}
-      - do: If that router is no longer needed, delete it instead.
+        for: not cannot-delete-system or cannot-delete-router
+      - repair: If that router is no longer needed, delete it instead.
         command: ziti edge delete edge-router {.name|the router name}
         warning: deleting a router drops every connection through it, and it must re-enroll to return.
-        if: {not-text: [cannot delete system]}
-      - do: >-
+        for: not cannot-delete-system
+        risky: true # REVIEW
+      - repair: >-
           If you want to retire the default administrator, give it a long random password and use another administrator.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: confirm first that another administrator can log in, or you may be locked out.
-        if: {not-text: [cannot delete router identity, cannot delete system]}
+        for: not cannot-delete-system or cannot-delete-router
 
   - id: cli-delete-still-used
     title: Entity cannot be deleted while it is still referenced
@@ -222,20 +232,23 @@ signatures:
     causes:
       - cause: The entity is still in use, such as an auth policy with identities or a config type with configs.
         check: look up the IDs in the error.
+      - {id: configs-that-type, if: {text: [configs of that type, config is in use]}}
+      - {id: configs-that-type-2, if: {text: [configs of that type]}}
+      - {id: config-in-use, if: {text: [config is in use]}}
     steps:
-      - do: List the referencing entities. This example finds the identities that use an auth policy.
+      - check: List the referencing entities. This example finds the identities that use an auth policy.
         command: ziti edge list identities 'authPolicyId="{.id}"'
-        if: {not-text: [configs of that type, config is in use]}
-      - do: Reassign those entities, then retry the deletion. This example changes an identity's auth policy.
+        for: not configs-that-type
+      - repair: Reassign those entities, then retry the deletion. This example changes an identity's auth policy.
         command: ziti edge update identity {.name|the identity name} -P default
         warning: do not assign `default` without reviewing it. It may be less strict than the current policy.
-        if: {not-text: [configs of that type, config is in use]}
-      - do: Find the configs of this type. Delete them first, if no service needs them.
+        for: not configs-that-type
+      - check: Find the configs of this type. Delete them first, if no service needs them.
         command: ziti edge list configs 'limit none'
-        if: {text: [configs of that type]}
-      - do: Remove the identity's config override for that service, then retry the deletion.
+        for: configs-that-type-2
+      - repair: Remove the identity's config override for that service, then retry the deletion.
         command: ziti edge update identity-configs {.identity} {.service} {.config|the config name} --remove
-        if: {text: [config is in use]}
+        for: config-in-use
 
   - id: cli-router-identity-protected
     title: Router identity cannot be modified directly
@@ -253,14 +266,16 @@ signatures:
     meaning: >-
       The controller manages the identity of a tunneler-enabled router, including its name, type and authenticators.
       Nothing was changed.
+    causes:
+      - {id: may-not-change, if: {text: [may not change name]}}
     steps:
-      - do: Rename the router to rename its identity.
+      - repair: Rename the router to rename its identity.
         command: ziti edge update edge-router {.name|the router name} -n {.newname|a new name}
         warning: >-
           dials to the old name will fail for services that use `bindUsingEdgeIdentity` or `$tunneler_id.name`.
-        if: {text: [may not change name]}
-      - do: Create a separate identity instead. For a router's identity, enable the router's tunneler with `-t`.
-        if: {not-text: [may not change name]}
+        for: may-not-change
+      - repair: Create a separate identity instead. For a router's identity, enable the router's tunneler with `-t`.
+        for: not may-not-change
 
   - id: cli-enrollment-exists
     title: Identity already has a pending enrollment
@@ -272,12 +287,13 @@ signatures:
       - ENROLLMENT_EXISTS # controller/apierror/messages.go
     meaning: An unused enrollment of this type, even an expired one, prevents the controller from creating another.
     steps:
-      - do: List the identity's enrollments.
+      - check: List the identity's enrollments.
         command: ziti edge list enrollments 'identity="{.identityid|the identity ID}"'
-      - do: Delete the pending enrollment.
+      - repair: Delete the pending enrollment.
         command: ziti edge delete enrollment {.enrollmentid|the enrollment ID}
         warning: any token that was issued for it stops working.
-      - do: Create a new one-day enrollment token.
+        risky: true # REVIEW
+      - repair: Create a new one-day enrollment token.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: cli-password-login-exists
@@ -290,7 +306,7 @@ signatures:
       - updb authenticator already exists, update or remove it instead # ziti/cmd/edge/create_authenticator_updb.go, from 0.32.2
     meaning: An identity is limited to one password authenticator. Nothing was changed.
     steps:
-      - do: Update the existing password instead. The command prompts for it.
+      - repair: Update the existing password instead. The command prompts for it.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
 
@@ -304,14 +320,16 @@ signatures:
       - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
     meaning: The controller refused to create a second password or certificate authenticator. Nothing was changed.
     steps:
-      - do: List the identity's authenticators.
+      - check: List the identity's authenticators.
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
-      - do: To change the password, update the existing authenticator. The command prompts for it.
+      - repair: To change the password, update the existing authenticator. The command prompts for it.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
-      - do: To replace the certificate, delete its authenticator before you repeat the request.
+      - repair: To replace the certificate, delete its authenticator before you repeat the request.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: this locks out the device that uses the old certificate.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"level":"error","msg":"MAX_AUTHENTICATOR_METHODS_REACHED - The identity already has the maximum authenticators of the specified method"}'
@@ -327,7 +345,7 @@ signatures:
       - no updb authenticator found for the current identity # ziti/cmd/edge/update_authenticator_updb.go
     meaning: The identity authenticates with a certificate or an identity provider, so there is no password to change.
     steps:
-      - do: If the identity needs a password, create one. The command prompts for it.
+      - repair: If the identity needs a password, create one. The command prompts for it.
         command: ziti edge create authenticator updb {.name} {.username|the username}
         warning: if the auth policy allows passwords, this password alone will grant access as the identity.
 
@@ -351,7 +369,7 @@ signatures:
       - cause: The client confirmed a certificate other than the one from its latest extension request.
         confirmed-by: [client certificate is invalid]
     steps:
-      - do: List the identity's authenticators.
+      - check: List the identity's authenticators.
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
-      - do: If a third-party CA issued the certificate, renew it with that CA.
-      - do: Otherwise, request the extension again from one client, and confirm the certificate that it returns.
+      - repair: If a third-party CA issued the certificate, renew it with that CA.
+      - repair: Otherwise, request the extension again from one client, and confirm the certificate that it returns.

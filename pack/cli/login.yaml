@@ -23,12 +23,12 @@ signatures:
       - cause: The address points to a different server, or TLS is being intercepted.
         check: the certificate's issuer is not your CA.
     steps:
-      - do: Check the certificate's issuer and start date.
+      - check: Check the certificate's issuer and start date.
         command: '@inspect-certificate {.host} {.port}'
-      - do: >-
+      - investigate: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
-      - do: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
+      - repair: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
         command: ziti edge logout && ziti edge login {.host}:{.port} -u {.username|the username}
         warning: >-
           do not use `-y`, which accepts the certificates without prompting. An impostor that you trust would receive
@@ -49,26 +49,27 @@ signatures:
     meaning: >-
       The CLI fetches `/.well-known/est/cacerts` before logging in, and that request failed.
     causes:
-      - cause: >- # controller/webapis/management-api.go
+      - id: input-data-empty
+        cause: >- # controller/webapis/management-api.go
           The response was empty, so this port does not serve the bundle. Older controllers serve it only with the
           client API; 1.1.15 and later also do with the management API.
         if: {text: [input data is empty]}
       - cause: A proxy or a different server is responding at this address.
         check: '`curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80` should print base64 data.'
         confirmed-by: [illegal base64 data]
-        stage: response
+        if: {state: response-fails}
       - cause: The port belongs to something else, such as a router.
         check: compare it with `address` under `web`, `bindPoints` in the controller's configuration.
     steps:
-      - do: Pass the controller's CA bundle with `--ca FILE`, or add the `edge-client` binding to that listener.
-        if: {text: [input data is empty]}
-      - do: Check that the CA bundle endpoint returns base64 data.
+      - repair: Pass the controller's CA bundle with `--ca FILE`, or add the `edge-client` binding to that listener.
+        for: input-data-empty
+      - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
-      - do: >-
+      - repair: >-
           If it does not, log in at the API `address` listed under `web`, `bindPoints` in the controller's
           configuration.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: >-
+      - repair: >-
           If the address is correct but behind a proxy, switch the proxy to TLS passthrough (TCP or `passthrough`
           mode).
         run-on: the proxy
@@ -94,18 +95,18 @@ signatures:
       - cause: The certificate is publicly trusted, but CLI 2.0 ignores the system trust store.
         check: run `ziti version`.
     steps:
-      - do: Check the certificate's issuer.
+      - check: Check the certificate's issuer.
         command: '@inspect-certificate {.host} {.port}'
-      - do: >-
+      - repair: >-
           If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
           Certificate authentication and enrollment also require this.
         run-on: the proxy
-      - do: >-
+      - repair: >-
           If you use CLI 2.0 with a public certificate, pass the system CA bundle. On Red Hat and Fedora, use
           `/etc/pki/tls/certs/ca-bundle.crt`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca /etc/ssl/certs/ca-certificates.crt
         versions: '>=2.0 <2.1'
-      - do: If the certificate is legitimate, pass its CA file with `--ca`.
+      - repair: If the certificate is legitimate, pass its CA file with `--ca`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA}.pem
         warning: >-
           do not take the CA from the untrusted connection. Get it from the administrator who issued the certificate.
@@ -127,7 +128,7 @@ signatures:
         check: the address looks like `httpd.example.com:1280`.
         if: {text: [URL supplied]}
     steps:
-      - do: Use the full URL, `https://HOST:PORT`, with no path after the port.
+      - repair: Use the full URL, `https://HOST:PORT`, with no path after the port.
 
   - id: cli-address-with-wrong-ending
     symptom: true
@@ -149,11 +150,11 @@ signatures:
       - cause: The CLI is newer than the controller and called an unsupported endpoint.
         check: compare `ziti version` with `ziti edge version`.
     steps:
-      - do: Check that the saved URL ends in `/edge/management/v1`.
+      - check: Check that the saved URL ends in `/edge/management/v1`.
         command: ziti edge use
-      - do: If the URL is wrong, log in again with only the host and port.
+      - repair: If the URL is wrong, log in again with only the host and port.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: If the URL is correct, compare versions and use the CLI that matches the controller.
+      - check: If the URL is correct, compare versions and use the CLI that matches the controller.
         command: ziti version; ziti edge version
     see-also: >-
       Login accepts a trailing slash, but later commands fail. This is a known bug, openziti/ziti#3217 (open as of
@@ -175,8 +176,10 @@ signatures:
       - cause: The request went to the client API instead of the management API.
         check: the URL contains `/edge/client/v1` or has no `/edge` prefix.
     steps:
-      - do: Repeat the request with a method that the response allows.
-      - do: To create, update or delete entities, use the path under `/edge/management/v1`.
+      - repair: Repeat the request with a method that the response allows.
+      - repair: To create, update or delete entities, use the path under `/edge/management/v1`.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"level":"error","msg":"METHOD_NOT_ALLOWED - The resource requested does not support this HTTP verb"}'
@@ -207,18 +210,19 @@ signatures:
       - cause: This cluster member is uninitialized.
         check: it logs `the controller has not yet been initialized`.
     steps:
-      - do: Retry without `-p` and type the password at the prompt.
+      - repair: Retry without `-p` and type the password at the prompt.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: Find the rejection reason in the controller's log.
+      - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
-      - do: In the Docker quickstart, set `ZITI_PWD` to the password of the first start, and recreate the containers.
+        for: peer-error-unknown
+      - repair: >-
+          In the Docker quickstart, set `ZITI_PWD` to the password of the first start, and recreate the containers.
         if: {platform: docker}
-      - do: If another administrator can log in, ask them to reset the password.
+      - repair: If another administrator can log in, ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
-      - do: >-
+      - repair: >-
           If all administrators are locked out, stop the controller, back up its database file and add a debug
           administrator.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.newuser|an unused username} {.password}
@@ -244,8 +248,8 @@ signatures:
       - cause: A script passed an empty variable.
         check: run `echo "$ZITI_USER"`.
     steps:
-      - do: If you passed `--token`, use CLI 1.1.14 or later.
-      - do: Otherwise, pass a username with `-u`, and check that the variables for it and the password are set.
+      - repair: If you passed `--token`, use CLI 1.1.14 or later.
+      - repair: Otherwise, pass a username with `-u`, and check that the variables for it and the password are set.
 
   - id: cli-login-kind-unknown
     title: Controller does not support the authentication method
@@ -257,7 +261,7 @@ signatures:
       - The supplied authentication method is not valid # controller/apierror/messages.go
     meaning: The controller has no authenticator for the requested method.
     steps:
-      - do: Change the client to use `password`, `cert` or `ext-jwt`.
+      - repair: Change the client to use `password`, `cert` or `ext-jwt`.
 
   - id: cli-login-needs-a-terminal
     title: CLI login cannot prompt without a terminal
@@ -278,11 +282,11 @@ signatures:
         check: '`~/.config/ziti/certs` has no file for this controller, or a warning about cached certs comes first.'
         confirmed-by: [Cannot accept certs]
     steps:
-      - do: Pass the username, password and CA as options. Use a variable to keep the password out of the script.
+      - repair: Pass the username, password and CA as options. Use a variable to keep the password out of the script.
         command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" --ca {.authority|the CA}.pem
         run-on: the host that runs the script
         warning: other users on the host can see the password in the process list while the command runs.
-      - do: If this is a lab, use `-y` instead of `--ca`.
+      - repair: If this is a lab, use `-y` instead of `--ca`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" -y
         run-on: the host that runs the script
         warning: '`-y` trusts any server at this address and sends it the password.'
@@ -306,11 +310,11 @@ signatures:
         check: run `ziti edge use`.
         confirmed-by: [You can select an existing identity]
     steps:
-      - do: List this user's saved logins.
+      - check: List this user's saved logins.
         command: ziti edge use
-      - do: Select a saved login.
+      - repair: Select a saved login.
         command: ziti edge use {.name|a login from that list}
-      - do: If there are none, log in as the user who runs the commands.
+      - repair: If there are none, log in as the user who runs the commands.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 
   - id: cli-session-over
@@ -332,9 +336,9 @@ signatures:
       - cause: The identity is not an administrator.
         check: the error recurs immediately after a new login.
     steps:
-      - do: Log in again.
+      - repair: Log in again.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - do: If the error recurs immediately, log in as an administrator or ask one to run the command.
+      - repair: If the error recurs immediately, log in as an administrator or ask one to run the command.
 
   - id: cli-request-forbidden-on-the-way
     title: Controller API request was blocked with 403 Forbidden
@@ -352,9 +356,9 @@ signatures:
       - cause: A proxy, load balancer or web application firewall restricts source addresses or paths.
         check: identify it from the headers in `curl -ski https://HOST:PORT/edge/management/v1/version | head -20`.
     steps:
-      - do: Check the response headers to identify the server.
+      - check: Check the response headers to identify the server.
         command: '@curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20'
-      - do: Connect from the controller's own network, or ask the proxy's administrator for access.
+      - repair: Connect from the controller's own network, or ask the proxy's administrator for access.
 
   - id: cli-login-is-read-only
     title: CLI login is read-only
@@ -370,7 +374,7 @@ signatures:
       - cause: The login used `--read-only`, or `--token`, which implies it.
         check: run `ziti edge use`.
     steps:
-      - do: If you intend to make changes, log in again without `--read-only` or `--token`.
+      - repair: If you intend to make changes, log in again without `--read-only` or `--token`.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 
   - id: cli-saved-logins-unreadable
@@ -398,18 +402,20 @@ signatures:
       - cause: A newer CLI version wrote the file.
         check: run `ziti version`.
         if: {not-text: [permission denied]}
+      - {id: error-while-parsing, if: {text: [error while parsing]}}
+      - {id: permission-denied, if: {text: [permission denied]}}
     steps:
-      - do: Check the file's owner.
+      - check: Check the file's owner.
         command: ls -l ~/.config/ziti
-      - do: If root owns the file, restore your ownership.
+      - repair: If root owns the file, restore your ownership.
         command: sudo chown -R "$USER" ~/.config/ziti
         run-on: the host that runs the CLI
-        if: {not-text: [error while parsing]}
-      - do: If the file is corrupt, move it aside and log in again.
+        for: not error-while-parsing
+      - repair: If the file is corrupt, move it aside and log in again.
         command: mv --backup=numbered ~/.config/ziti/ziti-cli.json ~/.config/ziti/ziti-cli.json.old && ziti edge login {.host}:{.port} -u {.username|the username}
         run-on: the host that runs the CLI
         warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
-        if: {not-text: [permission denied]}
+        for: not permission-denied
     see-also: On macOS and Windows, the file is `~/.ziti/ziti-cli.json`. `ZITI_CONFIG_DIR` overrides the directory.
 
   - id: cli-saved-authority-missing
@@ -430,6 +436,6 @@ signatures:
         check: look at the file's owner and mode.
         confirmed-by: [permission denied]
     steps:
-      - do: Log in again with the file's new path, or omit `--ca` to be prompted to save the controller's CA.
+      - repair: Log in again with the file's new path, or omit `--ca` to be prompted to save the controller's CA.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA}.pem
         warning: do not answer Y to the certificate prompt unless you are sure that the server is your controller.

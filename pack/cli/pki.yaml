@@ -25,21 +25,22 @@ signatures:
       - cause: The certificate was created for a different verification token.
         check: compare its common name with `Token` in `ziti edge list cas`.
         confirmed-by: [common name of the supplied certificate is invalid]
-      - cause: An enrolling device sent no certificate, an expired one, or one that does not chain to the CA.
+      - id: certificate-chain
+        cause: An enrolling device sent no certificate, an expired one, or one that does not chain to the CA.
         check: run `openssl x509 -in CERT.pem -noout -issuer -dates`.
         if: {text: [certificate chain]}
     steps:
-      - do: Check whether the CA already has the V (verified) flag.
+      - check: Check whether the CA already has the V (verified) flag.
         command: ziti edge list cas
-      - do: If it does not, run the verification with the CA's certificate and key.
+      - repair: If it does not, run the verification with the CA's certificate and key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
         warning: >-
           do not copy the CA's private key to another host, which could expose it. Run the command where the key is
           stored.
-      - do: >-
+      - repair: >-
           If enrollment failed, retry with a current client certificate from this CA, followed by its intermediates. Any
           proxy must use TLS passthrough.
-        if: {text: [certificate chain]}
+        for: certificate-chain
 
   - id: ca-verified-already
     title: Third-party CA is already verified
@@ -69,19 +70,20 @@ signatures:
       The controller rejected the certificate supplied for a CA, its verification or an authenticator. Nothing was
       changed.
     causes:
-      - cause: The first certificate in the file is a server or client certificate.
+      - id: leading-certificate-not
+        cause: The first certificate in the file is a server or client certificate.
         check: '`openssl x509 -in FILE.pem -noout -subject -ext basicConstraints` should show `CA:TRUE`.'
         if: {text: [Leading certificate is not a CA]}
       - cause: The file contains a key or is not in PEM format.
         check: '`head -1 FILE.pem` should print `-----BEGIN CERTIFICATE-----`.'
     steps:
-      - do: Inspect the first certificate in the file.
+      - check: Inspect the first certificate in the file.
         command: openssl x509 -in {.file|the certificate file}.pem -noout -subject -ext basicConstraints
-      - do: Supply a PEM file that starts with the CA certificate.
-        if: {text: [Leading certificate is not a CA]}
-      - do: Supply the certificate, without its key, in PEM format. If the file is DER, convert it.
+      - repair: Supply a PEM file that starts with the CA certificate.
+        for: leading-certificate-not
+      - repair: Supply the certificate, without its key, in PEM format. If the file is DER, convert it.
         command: openssl x509 -inform DER -in {.der|the DER file} -out {.newfile|a name for the new file}.pem
-        if: {not-text: [Leading certificate is not a CA]}
+        for: not leading-certificate-not
 
   - id: signer-certificate-file-invalid
     title: External JWT signer's certificate file must contain exactly one certificate
@@ -93,7 +95,7 @@ signatures:
       - the supplied certificate PEM is either invalid or contains the incorrect number of certificates # controller/apierror/messages.go
     meaning: The file contains a chain, or no PEM certificate at all, so the controller did not save the signer.
     steps:
-      - do: Extract the certificate that signs the tokens, which is the first in a chain, and retry with that file.
+      - repair: Extract the certificate that signs the tokens, which is the first in a chain, and retry with that file.
         command: openssl x509 -in {.file|the certificate file}.pem -out {.signer|a name for the new file}.pem
     samples:
       match:
@@ -113,19 +115,22 @@ signatures:
       - cause: '`--ca-name` does not match the directory name, or `--pki-root` is wrong.'
         check: look at the path at the end of the error.
         if: {not-text: [failed parsing, permission denied]}
-      - cause: You lack permission to read the CA's key.
+      - id: permission-denied
+        cause: You lack permission to read the CA's key.
         check: run `ls -l PKIROOT/NAME/keys`.
         if: {text: [permission denied]}
       - cause: The CA's key or certificate is in a format that this version of the CLI cannot parse.
         if: {text: [failed parsing]}
+      - {id: failed-parsing-private, if: {text: [failed parsing private key]}}
     steps:
-      - do: Use the CLI version that created the PKI, or convert a copy of the key to PKCS#8 with `openssl pkcs8 -topk8`.
-        if: {text: [failed parsing private key]}
-      - do: Run the command as the user who owns the PKI directory.
-        if: {text: [permission denied]}
-      - do: List the available CAs.
+      - repair: >-
+          Use the CLI version that created the PKI, or convert a copy of the key to PKCS#8 with `openssl pkcs8 -topk8`.
+        for: failed-parsing-private
+      - repair: Run the command as the user who owns the PKI directory.
+        for: permission-denied
+      - check: List the available CAs.
         command: ls {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}/*/certs
-      - do: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
+      - repair: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
         run-on: the host with the PKI directory
 
@@ -141,18 +146,20 @@ signatures:
       - a CSR already exists for the name %s within CA %s # ziti/pki/store/local.go
     meaning: >-
       `ziti pki` does not overwrite files by default, and a key alone is enough to take a name. Nothing was changed.
+    causes:
+      - {id: key-already-exists, if: {text: [a key already exists, a CSR already exists]}}
     steps:
-      - do: >-
+      - repair: >-
           To use the existing key with `--key-file`, or to replace a server or client certificate, back up the PKI
           directory and repeat the command with `--allow-overwrite`.
         warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
-        if: {not-text: [a key already exists, a CSR already exists]}
-      - do: Otherwise, choose a different file name.
-        if: {not-text: [a key already exists, a CSR already exists]}
-      - do: Use the existing file, or choose a different file name. This command has no option to overwrite it.
-        if: {text: [a key already exists, a CSR already exists]}
+        for: not key-already-exists
+      - repair: Otherwise, choose a different file name.
+        for: not key-already-exists
+      - repair: Use the existing file, or choose a different file name. This command has no option to overwrite it.
+        for: key-already-exists
     see-also: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
 
   - id: pki-key-missing
@@ -165,10 +172,10 @@ signatures:
       - 'cannot sign: failed fetching private key: %s' # ziti/pki/pki/pki.go
     meaning: The key named by `--key-file` could not be read from the CA's directory, so no certificate was created.
     steps:
-      - do: List the CA's keys, and pass one's name to `--key-file` without its directory or `.key`.
+      - check: List the CA's keys, and pass one's name to `--key-file` without its directory or `.key`.
         command: ls -l {.pkiroot|the PKI directory}/{.name|the CA name}/keys
         run-on: the host with the PKI directory
-      - do: If you want a new key, omit `--key-file`.
+      - repair: If you want a new key, omit `--key-file`.
         warning: >-
           with `--allow-overwrite`, this replaces any key named like the certificate, and other certificates for that
           key stop working.
@@ -184,7 +191,7 @@ signatures:
       - 'failed writing bundle %s within CA %s to the local filesystem: %s' # ziti/pki/store/local.go
     meaning: The certificate and its key could not be written under the PKI root, so the command exited.
     steps:
-      - do: Fix the error at the end of the message, then repeat the command.
+      - repair: Fix the error at the end of the message, then repeat the command.
     samples:
       match: ['{"level":"error","msg":"failed writing bundle web within CA lab to the local filesystem: mkdir /srv/pki: read-only file system"}']
 
@@ -198,7 +205,7 @@ signatures:
       - neither --ip or --dns were specified # ziti/cmd/pki/pki_create.go
     meaning: Neither `--dns` nor `--ip` was specified, so no certificate was created.
     steps:
-      - do: Repeat your command with every hostname and IP address that devices and routers use, as in this example.
+      - repair: Repeat your command with every hostname and IP address that devices and routers use, as in this example.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host},localhost --ip 127.0.0.1
         run-on: the host with the PKI directory
 
@@ -212,6 +219,6 @@ signatures:
       - 'cannot sign: max path len reached' # ziti/pki/pki/pki.go
     meaning: The CA's path length constraint allows no subordinate CAs. Nothing was created.
     steps:
-      - do: Create the intermediate directly under the root, with a path length of 1.
+      - repair: Create the intermediate directly under the root, with a path length of 1.
         command: ziti pki create intermediate --pki-root {.pkiroot|the PKI directory} --ca-name {.rootname|the root CA name} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1
         run-on: the host with the PKI directory

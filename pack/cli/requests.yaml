@@ -20,24 +20,25 @@ signatures:
     causes:
       - cause: The controller is down, or the address or port is wrong.
         check: run `nc -vz -w 5 HOST PORT`.
-        stage: connect
-      - cause: The server's certificate is not from a CA that the CLI uses for this controller.
+        if: {state: connect-fails}
+      - id: unknown-authority
+        cause: The server's certificate is not from a CA that the CLI uses for this controller.
         check: the first login prompts you to trust the CA.
-        if: {text: [unknown authority]}
-        stage: tls
+        if: {text: [unknown authority], state: tls-fails}
     steps:
-      - do: Check who issued the certificate.
+      - check: Check who issued the certificate.
         command: '@inspect-certificate {.host} {.port}'
-        if: {text: [unknown authority]}
-      - do: If it is a public CA, log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.
-        if: {text: [unknown authority]}
-      - do: >-
+        for: unknown-authority
+      - repair: >-
+          If it is a public CA, log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.
+        for: unknown-authority
+      - repair: >-
           If it is your own CA, get the current CA file from the controller's administrator and log in with `--ca
           FILE`.
-        if: {text: [unknown authority]}
-      - do: Test the connection to the controller's port.
+        for: unknown-authority
+      - check: Test the connection to the controller's port.
         command: '@test-port {.host} {.port}'
-        stage: connect
+        for: connect-fails
 
   - id: curl-distrusts-certificate
     title: curl cannot verify the server's TLS certificate
@@ -54,11 +55,12 @@ signatures:
       - cause: >-
           For a public site, such as a download, a proxy or antivirus software is intercepting TLS, or this host's
           clock is wrong.
+      - {id: expired, if: {text: [has expired, not yet valid]}}
     steps:
-      - do: If the server is your own controller, skip verification with `-k`.
+      - repair: If the server is your own controller, skip verification with `-k`.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         warning: never send a password or token with `-k`, because the server is not verified.
-        if: {not-text: [has expired, not yet valid]}
+        for: not expired
 
   - id: cli-resty-directory-noise
     title: CLI logs a harmless RESTY "is a directory" error
@@ -92,7 +94,7 @@ signatures:
       - cause: A proxy responded instead of the controller.
         check: read the response after `Received:`.
     steps:
-      - do: Log in using the full management API path.
+      - repair: Log in using the full management API path.
         command: ziti edge login https://{.host}:{.port}/edge/management/v1 -u {.username|the username}
     see-also: This is a known bug, openziti/ziti#2523, seen in 1.1.15.
 
@@ -111,12 +113,13 @@ signatures:
     causes:
       - cause: The identity is enrolled in MFA, or its auth policy requires it.
         check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="NAME"'`.
+      - {id: totp-enrollment-required, if: {text: [totp enrollment is required]}}
     steps:
-      - do: Enroll the identity in MFA from another client first. The console cannot do this during login.
-        if: {text: [totp enrollment is required]}
-      - do: Use the admin console, which prompts for the code in 4.3 and later.
+      - repair: Enroll the identity in MFA from another client first. The console cannot do this during login.
+        for: totp-enrollment-required
+      - repair: Use the admin console, which prompts for the code in 4.3 and later.
         run-on: in the browser
-      - do: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
+      - repair: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
         warning: protect the identity file like a password. Anyone who has it has administrator access.
 
@@ -136,12 +139,14 @@ signatures:
         confirmed-by: [is not found]
       - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
         check: an identity file starts with `{` in the output of `head -c 20 FILE`.
+      - {id: not-found, if: {text: [is not found]}}
     steps:
-      - do: Check the path given to `--file` and the file's permissions.
-        if: {text: [is not found]}
-      - do: If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
+      - check: Check the path given to `--file` and the file's permissions.
+        for: not-found
+      - repair: >-
+          If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt
-      - do: Log in with the identity file.
+      - repair: Log in with the identity file.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
 
   - id: cli-controller-not-reached
@@ -161,23 +166,24 @@ signatures:
     causes:
       - cause: The controller is down or blocked by a firewall.
         check: run `curl -sk https://HOST:PORT/edge/management/v1/version`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The saved login points to a different controller or an outdated address.
         check: run `ziti edge use`.
       - cause: The response took longer than the CLI's 5-second timeout.
         confirmed-by: [Client.Timeout]
+      - {id: connection-refused, if: {text: [connection refused, no such host, x509]}}
     steps:
-      - do: Check which controller the CLI is using.
+      - check: Check which controller the CLI is using.
         command: ziti edge use
-      - do: Test the controller's management API.
+      - check: Test the controller's management API.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
-      - do: If the controller is slow, increase the timeout.
+      - repair: If the controller is slow, increase the timeout.
         command: ziti edge list identities --timeout 60
-        if: {not-text: [connection refused, no such host, x509]}
-      - do: If there is no response, check that the controller is running.
+        for: not connection-refused
+      - check: If there is no response, check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-        stage: connect
+        for: connect-fails
     see-also: A change that timed out may still have been applied, so check before you retry it.
 
   - id: cli-answer-is-no-json
@@ -195,9 +201,9 @@ signatures:
       - cause: The saved login URL has a trailing slash or an extra path.
         check: the URL in `ziti edge use` should end in `/edge/management/v1`.
     steps:
-      - do: Check the saved controller URL.
+      - check: Check the saved controller URL.
         command: ziti edge use
-      - do: Log in again with only the host and port.
+      - repair: Log in again with only the host and port.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 
   - id: cli-name-not-found
@@ -222,9 +228,9 @@ signatures:
       - cause: A policy role attribute has `@`, which names one entity, instead of `#`.
         check: write the role as `'#NAME'`.
     steps:
-      - do: Search by part of the name, as in this example for services.
+      - check: Search by part of the name, as in this example for services.
         command: ziti edge list services 'name contains "{.part}"'
-      - do: If the results are unexpected, check which controller the CLI is using.
+      - check: If the results are unexpected, check which controller the CLI is using.
         command: ziti edge use
 
   - id: cli-name-ambiguous
@@ -238,14 +244,17 @@ signatures:
       - ambiguous if %s is id or name # ziti/cmd/edge/common.go, from 0.32.2
       - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go
     meaning: The value matches more than one entity, so the CLI made no change.
+    causes:
+      - {id: please-use-id, confirmed-by: [please use id instead]}
+      - {id: please-use-id-instead, if: {text: [please use id instead]}}
     steps:
-      - do: List both matches, as in this example for services.
+      - check: List both matches, as in this example for services.
         command: ziti edge list services 'id="{.name}" or name="{.name}"'
-        confirmed-by: [please use id instead]
-      - do: Retry with `id:ID` or `name:NAME`. In a policy, use `@ID`.
-        if: {not-text: [please use id instead]}
-      - do: Retry with the ID in place of the name.
-        if: {text: [please use id instead]}
+        for: please-use-id
+      - repair: Retry with `id:ID` or `name:NAME`. In a policy, use `@ID`.
+        for: not please-use-id-instead
+      - repair: Retry with the ID in place of the name.
+        for: please-use-id-instead
 
   - id: cli-nothing-to-change
     title: CLI update specifies no changes
@@ -258,7 +267,7 @@ signatures:
       - no values changed # ziti/cmd/edge/update_authpolicy.go
     meaning: An `update` command needs at least one attribute to change. No request was sent.
     steps:
-      - do: List the available options, as in this example for identities.
+      - check: List the available options, as in this example for identities.
         command: ziti edge update identity --help
 
   - id: cli-command-unknown
@@ -277,12 +286,12 @@ signatures:
       - cause: The command is misspelled.
         check: run `ziti --help`.
     steps:
-      - do: Check the CLI version.
+      - check: Check the CLI version.
         command: ziti version
-      - do: Retry with the original command layout, which most guides use.
+      - repair: Retry with the original command layout, which most guides use.
         command: ZITI_CLI_LAYOUT=1 ziti {.command}
         versions: '>=1.5'
-      - do: If that fails, check the controller's version and install the matching CLI.
+      - check: If that fails, check the controller's version and install the matching CLI.
         command: ziti edge version
 
   - id: api-unhandled-error
@@ -301,10 +310,10 @@ signatures:
       - cause: This particular request contains something unexpected.
         check: read the cause in the response.
     steps:
-      - do: Review the controller's log at the time of the failure.
+      - investigate: Review the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: If the controller is clustered, check that there is a leader.
+      - check: If the controller is clustered, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
     see-also: The change may still have been applied, so check before you retry it.
@@ -327,6 +336,6 @@ signatures:
         check: run `ziti version`.
       - cause: An option is missing its value, or a list has a space after a comma.
     steps:
-      - do: Check the command's usage.
+      - check: Check the command's usage.
         command: ziti {.command} --help
-      - do: 'Quote names that contain spaces, and remove spaces from lists: `-a ROLE1,ROLE2`.'
+      - repair: 'Quote names that contain spaces, and remove spaces from lists: `-a ROLE1,ROLE2`.'

@@ -12,15 +12,18 @@ signatures:
       - 'message": "path %s was not found' # go-openapi/errors, in the response from controller/apierror/messages.go
       - 'message":"path %s was not found' # go-openapi/errors
     meaning: The CLI's version differs from the controller's, or this port does not serve the requested API or path.
+    causes:
+      - {id: zac, if: {text: [/zac]}}
     steps:
-      - do: To serve the admin console at `/zac`, install it, add its binding under `web` and restart the controller.
+      - repair: >-
+          To serve the admin console at `/zac`, install it, add its binding under `web` and restart the controller.
         run-on: the controller's host
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-        if: {text: [/zac]}
-      - do: Compare the CLI and controller versions.
+        for: zac
+      - check: Compare the CLI and controller versions.
         command: ziti version; ziti edge version
-      - do: If they differ, use the matching CLI. Otherwise, check the path and which port serves `edge-management`.
+      - repair: If they differ, use the matching CLI. Otherwise, check the path and which port serves `edge-management`.
 
   - id: cli-filter-not-understood
     title: 'Filter syntax error: unexpected symbol'
@@ -37,7 +40,7 @@ signatures:
           The filter has a wrong keyword or an unquoted name: paging uses `skip` and `limit`, and names need double
           quotes.
     steps:
-      - do: Correct the reported symbol, using this filter as an example.
+      - repair: Correct the reported symbol, using this filter as an example.
         command: ziti edge list services 'name contains "web" sort by name skip 10 limit 10'
 
   - id: cli-authority-file-is-a-directory
@@ -77,18 +80,18 @@ signatures:
       - cause: The process is a clustered controller from the Helm chart, whose agent listens on TCP.
         check: add `--app-addr tcp:127.0.0.1:10001` (`--tcp-addr 127.0.0.1:10001` before 1.6.8).
     steps:
-      - do: Check that the service is running.
+      - check: Check that the service is running.
         command: '@status ziti-controller'
         run-on: the affected host
-      - do: Retry as root.
+      - repair: Retry as root.
         command: '@list-agents'
         run-on: the affected host
-      - do: >-
+      - repair: >-
           If the service has a private `/tmp`, run the agent in its mount namespace. For a router, substitute
           `ziti-router`.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-controller) --mount -- ziti agent list
         run-on: the affected host
-      - do: If the process runs in a container, run the agent inside it.
+      - repair: If the process runs in a container, run the agent inside it.
         command: docker exec {.container} ziti agent list
         run-on: the affected host
 
@@ -102,10 +105,10 @@ signatures:
       - 'too many processes found matching filter: [%s] use ''ziti agent list'' for more information' # ziti/cmd/agentcli/agent.go
     meaning: Several OpenZiti processes are running on this host, so the command needs an explicit target.
     steps:
-      - do: List the running processes.
+      - check: List the running processes.
         command: '@list-agents'
         run-on: the affected host
-      - do: Select `controller` or `router` with `-t`, or a specific PID with `-p`.
+      - repair: Select `controller` or `router` with `-t`, or a specific PID with `-p`.
         command: '@agent stats -t controller'
         run-on: the affected host
 
@@ -132,13 +135,13 @@ signatures:
         check: its log stops at the same time.
         if: {text: [read from pipe]}
     steps:
-      - do: Check that the tunneler is running.
+      - check: Check that the tunneler is running.
         command: '@status ziti-edge-tunnel'
         run-on: the client (Linux package)
-      - do: If it is running, retry as root or an administrator.
+      - repair: If it is running, retry as root or an administrator.
         command: '@tunneler tunnel_status'
         run-on: the client (Linux package)
-      - do: If it exited, start it and avoid that command until you have upgraded the tunneler.
+      - repair: If it exited, start it and avoid that command until you have upgraded the tunneler.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
@@ -153,10 +156,10 @@ signatures:
       - 'Provided path: [%s] does not exist' # ziti/cmd/create/create_config_environment.go
     meaning: The output file could not be created.
     steps:
-      - do: Check the output directory.
+      - check: Check the output directory.
         command: ls -ld {.folder|the directory}
         run-on: the affected host
-      - do: Create the directory or choose another path with `-o`, then rerun the command.
+      - repair: Create the directory or choose another path with `-o`, then rerun the command.
         run-on: the affected host
         warning: this overwrites any existing file at that path, so back it up first.
 
@@ -173,7 +176,7 @@ signatures:
       `--private` and `--wss` are mutually exclusive, and the tunneler mode must be none, host, proxy or tproxy. No
       configuration was written.
     steps:
-      - do: Review the options and retry with a valid combination.
+      - check: Review the options and retry with a valid combination.
         command: ziti create config router edge --help
         run-on: the affected host
 
@@ -194,10 +197,10 @@ signatures:
       - cause: Another controller is listening on the same address.
         check: run `sudo ss -ltnp | grep :1280`.
     steps:
-      - do: Read the error that precedes this message.
-      - do: If the port is in use, stop the earlier quickstart or set `--ctrl-port` and `--router-port`.
+      - investigate: Read the error that precedes this message.
+      - repair: If the port is in use, stop the earlier quickstart or set `--ctrl-port` and `--router-port`.
         warning: a quickstart started without `--home` deletes its data when it stops.
-      - do: Create a new network in a new directory, leaving the old one intact.
+      - repair: Create a new network in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory} --password {.password}
         run-on: the affected host
 
@@ -218,10 +221,11 @@ signatures:
       - cause: No service policy exists.
         check: run `ziti edge list service-policies`.
     steps:
-      - do: Compare the policies' roles with the identity's and service's attributes.
+      - check: Compare the policies' roles with the identity's and service's attributes.
         command: ziti edge list service-policies 'true limit none'
-      - do: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
+      - repair: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
+        risky: true # REVIEW
 
   - id: advisor-identity-without-router
     title: Identity has no edge routers assigned
@@ -238,11 +242,12 @@ signatures:
       - cause: The identity or router is missing a role attribute that the policy requires.
         check: run `ziti edge list edge-routers`.
     steps:
-      - do: List the edge router policies.
+      - check: List the edge router policies.
         command: ziti edge list edge-router-policies 'true limit none'
-      - do: Grant the identity access to the routers it needs. This example grants all of them.
+      - repair: Grant the identity access to the routers it needs. This example grants all of them.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --identity-roles '@{.identity}'
         warning: do not use `#all` if some routers are restricted. Specify role attributes instead.
+        risky: true # REVIEW
 
   - id: advisor-service-without-router
     title: Service has no edge routers assigned
@@ -254,11 +259,12 @@ signatures:
       - Service has no edge routers assigned. Adjust service edge router policies. # ziti/cmd/edge/policy_advisor.go
     meaning: No service edge router policy grants this service a router, so it cannot be dialed or hosted.
     steps:
-      - do: List the service edge router policies.
+      - check: List the service edge router policies.
         command: ziti edge list service-edge-router-policies 'true limit none'
-      - do: Assign the service the routers it needs. This example assigns all of them.
+      - repair: Assign the service the routers it needs. This example assigns all of them.
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --service-roles '@{.service}'
         warning: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
+        risky: true # REVIEW
 
   - id: advisor-no-common-router
     title: Identity and service have no edge routers in common
@@ -270,10 +276,11 @@ signatures:
       - Identity and services have no edge routers in common. Adjust edge router policies and/or service edge router policies. # ziti/cmd/edge/policy_advisor.go
     meaning: Policies assign routers to both, but the two sets do not overlap.
     steps:
-      - do: List the routers assigned to the identity and to the service.
+      - check: List the routers assigned to the identity and to the service.
         command: ziti edge list identity edge-routers {.identity}; ziti edge list service edge-routers {.service}
-      - do: Create an edge router policy that gives the identity one of the service's online routers.
+      - repair: Create an edge router policy that gives the identity one of the service's online routers.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
+        risky: true # REVIEW
 
   - id: advisor-common-routers-offline
     title: All edge routers common to the identity and service are offline
@@ -288,9 +295,9 @@ signatures:
       - cause: The routers are down or cannot reach the controller.
         check: look at `Online` in `ziti edge list edge-routers`.
     steps:
-      - do: Find the offline routers.
+      - check: Find the offline routers.
         command: ziti edge list edge-routers 'true limit none'
-      - do: Check each offline router's status and log.
+      - investigate: Check each offline router's status and log.
         command: '@status ziti-router; @log-last ziti-router 50'
         run-on: the router's host
 
@@ -306,9 +313,9 @@ signatures:
       - no external JWT signer found with name # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go
     meaning: Clients need the signer's external auth URL and client ID to send users to the identity provider.
     steps:
-      - do: Inspect the signer. The test finds it only by its exact name, and only if it is `enabled`.
+      - check: Inspect the signer. The test finds it only by its exact name, and only if it is `enabled`.
         command: ziti edge list ext-jwt-signers -j 'name="{.name}"'
-      - do: Set the missing values from the identity provider's settings.
+      - repair: Set the missing values from the identity provider's settings.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.url|the provider URL} --client-id {.clientid|the client ID}
         warning: a wrong value locks out every user of this provider. In 2.x, the update clears the signer's tags.
 
@@ -322,7 +329,7 @@ signatures:
       - exists, remove it before trying again or use --cleanup # ziti/cmd/ops/verify/ops_verify_traffic.go
     meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
     steps:
-      - do: >-
+      - repair: >-
           Remove the leftover test entities, using the prefix of the name in the error. This also breaks any test that
           is still running.
         command: ziti ops verify traffic --prefix {.prefix|the prefix} --cleanup
@@ -342,9 +349,10 @@ signatures:
       `ziti ops verify traffic` could not host the test service (`server error`), dial it (`client error`) or read the
       test message.
     steps:
-      - do: If you passed `--ext-jwt-signer`, repeat the test without it. If that passes, check the signer's settings.
+      - repair: >-
+          If you passed `--ext-jwt-signer`, repeat the test without it. If that passes, check the signer's settings.
         command: ziti edge list ext-jwt-signers -j
-      - do: Check that an edge router is online, and start one if none is.
+      - check: Check that an edge router is online, and start one if none is.
         command: ziti edge list edge-routers
     samples:
       match:
@@ -361,7 +369,7 @@ signatures:
       - root 'ziti' bucket not found # ziti/cmd/ops/database/delete_sessions.go
     meaning: The file opened successfully but contains no controller data.
     steps:
-      - do: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
+      - check: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
         command: ls -l {.datadir|the cluster.dataDir path}
         run-on: the controller's host
 
@@ -376,8 +384,8 @@ signatures:
       The issuer in the provider's discovery document must equal the configured URL exactly. The usual difference is a
       trailing slash.
     steps:
-      - do: Look up the issuer that the identity provider announces.
+      - check: Look up the issuer that the identity provider announces.
         command: '@curl -s {.url|the provider URL}/.well-known/openid-configuration | jq .issuer'
-      - do: Set the signer's external auth URL to exactly that value.
+      - repair: Set the signer's external auth URL to exactly that value.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.issuer|the announced issuer}
         warning: a wrong value locks out every user of this provider. In 2.x, the update clears the signer's tags.

@@ -19,24 +19,26 @@ signatures:
     meaning: >-
       The client received status 500 `UNHANDLED`. The `uri` field identifies the request and `error` gives the reason.
     causes:
-      - cause: The cluster is read-only because its controllers run different versions.
+      - id: readonly-state
+        cause: The cluster is read-only because its controllers run different versions.
         if: {text: [readonly state, different versions detected]}
-      - cause: The database is rejecting writes or being replaced.
+      - id: database-not-open
+        cause: The database is rejecting writes or being replaced.
         confirmed-by: [database not open, no space left]
       - cause: The request itself cannot be fulfilled.
         check: the same `uri` always fails with the same `error`.
     steps:
-      - do: Identify the request and the reason from `uri` and `error`.
-        finds: reason
-      - do: Finish upgrading all controllers to the same version.
+      - check: Identify the request and the reason from `uri` and `error`.
+        for: error-unknown
+      - repair: Finish upgrading all controllers to the same version.
         command: '@cluster list'
         run-on: the controller's host
-        if: {text: [readonly state, different versions detected]}
-      - do: If the error involves the database or disk space, check the disk.
+        for: readonly-state
+      - check: If the error involves the database or disk space, check the disk.
         command: df -h
         run-on: the controller's host
-        confirmed-by: [database not open, no space left]
-      - do: If one request fails repeatedly, fix the client or script that sends it.
+        for: database-not-open
+      - repair: If one request fails repeatedly, fix the client or script that sends it.
     see-also: >-
       Errors with their own API code, such as a wrong password, expired enrollment or missing entity, are not logged
       this way.
@@ -66,10 +68,10 @@ signatures:
       - cause: A browser, script or scanner called the endpoint.
         check: there are only a few messages, from one address.
     steps:
-      - do: Check that the address devices use presents the controller's own certificate.
+      - check: Check that the address devices use presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: an external host
-      - do: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
+      - repair: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
         run-on: the proxy
         warning: >-
           the change briefly drops connections through the proxy. If browsers rely on the proxy's public certificate,
@@ -181,17 +183,17 @@ signatures:
       - cause: The device's certificate file is missing an intermediate.
         check: '`intermediateCount` is 0 and the issuer is not the CA itself.'
     steps:
-      - do: >-
+      - check: >-
           Check that the CA has the V (verified) and A (auto-enrollment) flags. A `caCheckCount` of 0 means that no CA
           has both.
         command: ziti edge list cas
-      - do: Check that the device's certificate is current and allows client authentication.
+      - check: Check that the device's certificate is current and allows client authentication.
         command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
         run-on: the device
-      - do: If the certificate is at fault, reissue it or configure the device to send the full chain.
-      - do: If the CA is unverified, verify it with its private key.
+      - repair: If the certificate is at fault, reissue it or configure the device to send the full chain.
+      - check: If the CA is unverified, verify it with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
-      - do: If auto-enrollment is disabled, enable it.
+      - repair: If auto-enrollment is disabled, enable it.
         command: ziti edge update ca {.name|the CA name} --autoca
         warning: >-
           anyone holding a certificate from this CA can then create an identity. On controllers 1.6.17 and earlier,
@@ -244,8 +246,9 @@ signatures:
       - The address changed and the certificate was not reissued.
       - The certificate was renewed without that SAN.
     steps:
-      - do: If the host is wrong, set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
-      - do: Otherwise, reissue the server certificate with the existing SANs plus that host.
+      - repair: >-
+          If the host is wrong, set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
+      - repair: Otherwise, reissue the server certificate with the existing SANs plus that host.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, the other SANs and the SPIFFE ID, or peers and clients will reject the certificate.
     samples:
@@ -271,14 +274,14 @@ signatures:
       - cause: The cluster had no leader, or the database rejected the write.
         check: read the `error` field.
     steps:
-      - do: Resolve the reported error. In a cluster, start by checking for a leader.
+      - repair: Resolve the reported error. In a cluster, start by checking for a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
-      - do: Authenticate to the management API and copy `token` from the response.
+      - check: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
+      - repair: Authenticate to the management API and copy `token` from the response.
         command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
-      - do: Disable the identity for an hour.
+      - repair: Disable the identity for an hour.
         command: '@curl -sk -X POST -H ''zt-session: {.token|your session token}'' -H ''Content-Type: application/json'' -d ''{"durationMinutes": 60}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/disable'
         run-on: the controller's host
         warning: >-
@@ -334,10 +337,10 @@ signatures:
       - cause: A client other than the CLI called the endpoint.
         check: the message appears only occasionally.
     steps:
-      - do: If the error recurs, try the command locally.
+      - repair: If the error recurs, try the command locally.
         command: ziti fabric stream events --routers
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If it works locally, configure the proxy to forward the `Upgrade` and `Connection` headers or use TLS
           passthrough.
         run-on: the proxy
@@ -360,7 +363,7 @@ signatures:
       - cause: A policy refers to entities that do not exist.
         confirmed-by: [found with the given ids]
     steps:
-      - do: Fix the problem reported in `error` in the request or script.
+      - repair: Fix the problem reported in `error` in the request or script.
 
   - id: api-query-refused
     title: Controller could not run a list query
@@ -378,7 +381,7 @@ signatures:
       - cause: The filter has a typo.
         check: '`cause` gives its position.'
     steps:
-      - do: Correct the filter at the position given in `cause`.
+      - repair: Correct the filter at the position given in `cause`.
 
   - id: api-entity-not-shown
     title: Controller could not load an entity for an API response
@@ -428,7 +431,7 @@ signatures:
       - cause: The database is inconsistent.
         check: the message repeats for the same ID.
     steps:
-      - do: If the message repeats for the same ID, run a read-only integrity check.
+      - check: If the message repeats for the same ID, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
 
   - id: web-setting-outdated
@@ -453,7 +456,7 @@ diagnoses:
     summary: '{source} probed the TLS ports of several nodes, as a scanner or a health check does.'
     cause: Its connections are not TLS, so they are rejected and do no harm.
     remedy:
-      - do: If {source} is not a scanner or a monitor of yours, block it in the firewall.
+      - repair: If {source} is not a scanner or a monitor of yours, block it in the firewall.
     confirm:
       - command: getent hosts {source}
         expect: the name of a scanner or a load balancer
@@ -475,7 +478,7 @@ diagnoses:
       {failed.count} such errors.
     cause: Typical sources are wrong passwords, stale tokens, scanners and health checks that use the wrong protocol.
     remedy:
-      - do: If failures are frequent, identify the clients from the logged addresses.
+      - check: If failures are frequent, identify the clients from the logged addresses.
     confirm:
       - command: ziti edge login
         expect: a successful login with the correct password

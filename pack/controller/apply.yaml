@@ -20,7 +20,7 @@ signatures:
       - cause: The database is unreadable.
         check: read the `error` field.
     steps:
-      - do: Restart the controller to make the router reconnect.
+      - repair: Restart the controller to make the router reconnect.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -44,11 +44,12 @@ signatures:
     causes:
       - cause: A re-enrollment cleared the fingerprint while the router was connecting.
     steps:
-      - do: Check whether the router is enrolled, which is shown by `isVerified`.
+      - check: Check whether the router is enrolled, which is shown by `isVerified`.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
-      - do: If it is not, re-enroll it with this procedure.
+      - repair: If it is not, re-enroll it with this procedure.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
+        risky: true # REVIEW
     samples:
       match:
         - '{"level":"error","msg":"router without fingerprints connecting [id: r1], ignoring","routerFingerprint":"","routerId":"r1","routerName":"router1","time":"2026-11-22T20:00:39.842Z"}'
@@ -69,10 +70,10 @@ signatures:
       - cause: A newer version wrote the entry, and this controller was downgraded or has not been upgraded yet.
         check: compare versions with `ziti agent cluster list`.
     steps:
-      - do: Compare the controllers' versions. On a standalone controller, run `ziti version`.
+      - check: Compare the controllers' versions. On a standalone controller, run `ziti version`.
         command: '@cluster list'
         run-on: any member, as root
-      - do: Upgrade all controllers to the newer version.
+      - prevent: Upgrade all controllers to the newer version.
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
 
   - id: authenticator-type-mismatch
@@ -88,8 +89,8 @@ signatures:
     causes:
       - cause: This is an OpenZiti bug.
     steps:
-      - do: Stop any client that repeats the authenticator change.
-      - do: Report the stack trace at https://github.com/openziti/ziti/issues.
+      - repair: Stop any client that repeats the authenticator change.
+      - prevent: Report the stack trace at https://github.com/openziti/ziti/issues.
     samples:
       match:
         - '{"level":"panic","msg":"type conversion error setting values for AuthenticatorCert","time":"2026-11-22T20:00:39.842Z"}'
@@ -110,9 +111,9 @@ signatures:
       - cause: This is an OpenZiti bug, usually triggered by a corrupt database entry.
         check: read the stack trace that follows the message.
     steps:
-      - do: Run a database integrity check, which is read-only without `-f`.
+      - check: Run a database integrity check, which is read-only without `-f`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - do: Report the stack trace at https://github.com/openziti/ziti/issues.
+      - prevent: Report the stack trace at https://github.com/openziti/ziti/issues.
 
   - id: cluster-change-failed-here
     aliases: [apply-error, raft-index-update-failed]
@@ -144,20 +145,24 @@ signatures:
       - cause: This member's data had already diverged.
         check: only this member logs an error such as `not found` or `must be unique`.
     steps:
-      - do: Find the error at this index, and compare its `error` field with this controller's.
+      - investigate: Find the error at this index, and compare its `error` field with this controller's.
         command: '@log ziti-controller | grep ''applying log resulted in error'' | grep -wE ''index"?[:=]\[?{index}'''
         run-on: each of the other members
-      - do: >-
+      - repair: >-
           If every member logged the same error about the request, none applied it, so correct or ignore the request.
           Repeat the comparison for each index that failed.
-      - do: >-
+      - repair: >-
           If another member logged a different error, or none although its log covers that time, the data may have
           diverged. Check the disk and free space as needed.
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
-      - do: If this is the only controller, repeat the change. No further action is needed.
-      - do: "If other members applied the change, reset this controller's data directory and rejoin it:"
+      - repair: If this is the only controller, repeat the change. No further action is needed.
+      - repair: "If other members applied the change, reset this controller's data directory and rejoin it:"
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-rejoin-node
+        risky: true # REVIEW
+        for: any
     see-also: >-
       If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
       space and promptly restarting the controller may still apply it.
@@ -212,10 +217,12 @@ signatures:
         Raft index.
       - The databases have diverged, in which case other members log no error at this Raft index.
     steps:
-      - do: Correct the request.
-      - do: If the other members applied this Raft index, reset the member that failed and rejoin it.
+      - repair: Correct the request.
+      - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"error":"duplicate value ''dup'' in unique index on identities store","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":42,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:42:36.897Z"}'
@@ -271,10 +278,12 @@ signatures:
       - A client retried a successful create, in which case every member logs the error at the same Raft index.
       - The databases have diverged, in which case only this member logs the error at this Raft index.
     steps:
-      - do: Correct the request.
-      - do: If the other members applied this Raft index, reset the member that failed and rejoin it.
+      - repair: Correct the request.
+      - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
@@ -304,22 +313,24 @@ signatures:
         check: >-
           `ziti fabric list terminators 'instanceId="INSTANCEID"'` shows the host's previous identity as `Host ID`.
     steps:
-      - do: Check whether the two identities are separate hosts or one host's old and new identities.
+      - check: Check whether the two identities are separate hosts or one host's old and new identities.
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
-      - do: >-
+      - repair: >-
           If both should host the service, set `listenOptions.identity` to `$tunneler_id.name` in the host config,
           using the console or the CLI.
         command: ziti edge update config {.name|the config name} -d {.json|the new value}
         warning: >-
           the CLI replaces the whole config, so save it first with `ziti edge list configs -j`. Clients that dial the
           old fixed name will fail.
-      - do: >-
+      - repair: >-
           If the host re-enrolled, stop the client that uses the old identity. Its terminator is removed when it
           disconnects.
         run-on: the hosting tunneler's host
-      - do: If the old terminator remains after that client stops, delete it.
+      - repair: If the old terminator remains after that client stops, delete it.
         command: ziti edge delete terminator {siblingId}
         warning: do not delete the terminator of a running host. That interrupts the service.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:54","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).validateTerminatorIdentity","identity":"host-a","level":"warning","msg":"validation of terminator failed, shared identity belongs to different identity","time":"2026-11-22T19:42:36.897Z"}'
@@ -344,13 +355,17 @@ signatures:
       - cause: The Raft log entry is corrupt.
         check: all members run the same version.
     steps:
-      - do: Compare the controllers' versions.
+      - check: Compare the controllers' versions.
         command: '@cluster list'
         run-on: any member, as root
-      - do: Upgrade every controller to the newest version in the cluster.
+      - prevent: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
-      - do: "If other members applied this index, reset this member's data directory and rejoin it:"
+      - repair: "If other members applied this index, reset this member's data directory and rejoin it:"
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-rejoin-node
+        risky: true # REVIEW
+        for: any
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
       `zlog rules show recipe-recover-without-quorum`.
@@ -410,7 +425,7 @@ diagnoses:
     summary: '{node} logged {rejected.count} errors about a duplicate name.'
     cause: Clients are creating the same entity twice, or concurrently through different controllers.
     remedy:
-      - do: Change the client to check whether the entity exists before creating it.
+      - repair: Change the client to check whether the entity exists before creating it.
     confirm:
       - command: ziti edge list identities 'name="'"${ENTITY_NAME:?the name in the message}"'"'
         expect: exactly one entity

@@ -32,28 +32,29 @@ signatures:
       - cause: A root or intermediate CA has expired. This check ignores the dates of the device's own certificate.
         check: this or a preceding error contains `certificate has expired`.
         confirmed-by: [certificate has expired]
+      - {id: certificate-expired, if: {text: [certificate has expired]}}
     steps:
-      - do: Renew the expired CA's certificate with the same key and subject.
-        if: {text: [certificate has expired]}
-      - do: >-
+      - repair: Renew the expired CA's certificate with the same key and subject.
+        for: certificate-expired
+      - check: >-
           Find the issuer of the device's certificate in the list of third-party CAs. It needs the flags V (verified)
           and E (authentication enabled).
         command: ziti edge list cas
-      - do: If E is missing, enable the CA. If V is missing, run `ziti edge verify ca`.
+      - repair: If E is missing, enable the CA. If V is missing, run `ziti edge verify ca`.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
           do not enable a CA that was disabled deliberately. Controllers up to 1.6.17, 1.7 and 2.0.0 then add an empty
           external ID claim if there was none, blocking enrollment. Remove it with `--clear-external-id-claim` (CLI
           1.6.18, 2.0.1 or later).
-      - do: If the issuer is another network's CA, create an identity in this one and enroll the device.
-      - do: >-
+      - repair: If the issuer is another network's CA, create an identity in this one and enroll the device.
+      - repair: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
           file, adding that setting if it is missing. Restart the controllers one at a time.
         run-on: each controller's host
         warning: >-
           do not trust the old PKI if its key was compromised. In that case, every device must re-enroll. Back up the
           file first.
-      - do: To find the issuer, read the device's certificate.
+      - check: To find the issuer, read the device's certificate.
         command: jq -r .id.cert {.file|the identity file} | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
         run-on: the device
     see-also: >-
@@ -89,17 +90,18 @@ signatures:
       - cause: The certificate is from a third-party CA with no external ID claim and has not been enrolled.
         check: run `ziti edge list cas`.
     steps:
-      - do: Look up the fingerprint and check whether the identity still exists.
+      - check: Look up the fingerprint and check whether the identity still exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'; ziti edge list identities 'name="{.name}"'
-      - do: If the identity was deliberately deleted, remove its file from the device.
+      - repair: If the identity was deliberately deleted, remove its file from the device.
         warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
-      - do: If many devices have failed since a database restore, look for a newer backup before re-enrolling them.
-      - do: >-
+      - check: If many devices have failed since a database restore, look for a newer backup before re-enrolling them.
+      - repair: >-
           If the identity exists, create a one-day token and re-enroll the device, which keeps its attributes and
           policies. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments
           'identity="IDENTITYID"'` and remove it with `ziti edge delete enrollment ID`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-      - do: >-
+        risky: true # REVIEW
+      - repair: >-
           If the identity was deleted by mistake, recreate it and enroll the device. It gets a new ID, so update any
           policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
@@ -141,16 +143,16 @@ signatures:
       - cause: The CA's external ID claim extracts the wrong part of the certificate.
         check: the logged `externalId` has an unexpected format. Review the claim in `ziti edge list cas -j`.
     steps:
-      - do: >-
+      - check: >-
           Compare the logged external ID with those you assigned. If the format differs, review the CA's external ID
           claim.
         command: ziti edge list cas -j
-      - do: If the identity exists, set its external ID.
+      - repair: If the identity exists, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: >-
           verify who holds the certificate first. Any certificate with this external ID gains the identity's access,
           and its old external ID stops working.
-      - do: If the identity does not exist, create it.
+      - repair: If the identity does not exist, create it.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
@@ -179,17 +181,18 @@ signatures:
           blocks enrollment but not authentication.
         check: '`externalIdClaim` has an empty `location`.'
     steps:
-      - do: Compare the CA's `externalIdClaim` with the certificate.
+      - check: Compare the CA's `externalIdClaim` with the certificate.
         command: ziti edge list cas -j; openssl x509 -in cert.pem -noout -text
-      - do: >-
+      - repair: >-
           If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
           later.
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
-      - do: Before changing a claim or certificate, give each of the CA's identities the external ID that it will yield.
+      - repair: >-
+          Before changing a claim or certificate, give each of the CA's identities the external ID that it will yield.
         command: ziti edge update identity {.identity|the identity name} -x {.externalid|the external ID}
         warning: an identity's old external ID stops working, including for external JWT authentication.
-      - do: If the claim is correct, reissue the certificates with the required field.
-      - do: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
+      - repair: If the claim is correct, reissue the certificates with the required field.
+      - repair: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
         warning: >-
           this locks out every device of the CA whose identity does not have the external ID that the new claim yields,
@@ -216,40 +219,46 @@ signatures:
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
-      - do: Check the certificate's source. If `1st Party` (1.6.1 and later) is false, a third-party CA issued it.
+      - check: Check the certificate's source. If `1st Party` (1.6.1 and later) is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
-      - do: >-
+      - repair: >-
           If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
           external ID.
-      - do: >-
+      - repair: >-
           If the controller issued it, re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its
           unused enrollment first. The old authenticator remains, so delete it once the device has enrolled.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o identity.jwt
         warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
-      - do: If the certificate's dates are valid, correct the controller's clock.
+        risky: true # REVIEW
+        for: any
+      - repair: If the certificate's dates are valid, correct the controller's clock.
         command: '@show-clock'
         run-on: the controller's host
-      - do: >-
+      - check: >-
           If the controller issued it and you cannot access the device, check which secondary factors its auth policy
           requires.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
-      - do: >-
+      - repair: >-
           Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
           `--secondary-req-ext-jwt-signer ID` if the original policy requires them. It allows no password or external
           JWT as the primary method.
         command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
-      - do: >-
+        risky: true # REVIEW
+      - repair: >-
           Assign the temporary policy, so that the client can authenticate and renew its certificate. Current versions
           of ziti-edge-tunnel do so automatically.
         command: ziti edge update identity {identityId} -P expired-{identityId}
         warning: >-
           anyone with a copy of the expired certificate and its key can authenticate until you restore the original
           policy. Policies do not expire.
-      - do: Restore the original policy as soon as the device has renewed its certificate.
+        risky: true # REVIEW
+      - repair: Restore the original policy as soon as the device has renewed its certificate.
         command: ziti edge update identity {identityId} -P {authPolicyId}
-      - do: Delete the temporary policy.
+      - repair: Delete the temporary policy.
         command: ziti edge delete auth-policy expired-{identityId}
         warning: if the deletion is rejected, the identity still has the weaker policy. Restore the original first.
+        risky: true # REVIEW
+        for: any
     see-also: >-
       An expired CA produces different messages, from the earlier trust check. Current versions of ziti-edge-tunnel
       renew a controller-issued certificate once it has less than 30 days left, provided that they can authenticate. A C
@@ -275,10 +284,10 @@ signatures:
       - cause: The forwarded certificate cannot be parsed.
         confirmed-by: [COULD_NOT_PARSE_PROXY_CERT, COULD_NOT_PARSE_x509_FROM_DER]
     steps:
-      - do: Check that the router is online, which confirms that its certificate is known.
+      - check: Check that the router is online, which confirms that its certificate is known.
         command: ziti edge list edge-routers 'true limit none'
-      - do: If the router is offline, review its log.
-      - do: If it is online, point devices directly at the controller instead of the API proxy.
+      - check: If the router is offline, review its log.
+      - repair: If it is online, point devices directly at the controller instead of the API proxy.
 
   - id: login-cert-owner-missing
     title: Certificate authenticator has no valid identity
@@ -297,11 +306,11 @@ signatures:
       - cause: The identity was deleted and left an orphaned authenticator.
         check: '`ziti edge list authenticators ''certFingerprint="FINGERPRINT"''` fails.'
     steps:
-      - do: Look up the authenticator. The request fails if its identity no longer exists.
+      - check: Look up the authenticator. The request fails if its identity no longer exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"' -j
-      - do: Run a read-only integrity check to find other inconsistencies.
+      - check: Run a read-only integrity check to find other inconsistencies.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - do: >-
+      - repair: >-
           If the identity no longer exists, recreate it with its attributes and enroll the device. It gets a new ID,
           so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
@@ -321,8 +330,8 @@ signatures:
       - cause: The database was unreadable, or a CA record is corrupt.
         check: read the `error` field.
     steps:
-      - do: Fix any database or disk problem reported in `error`.
-      - do: Restart the controller to reload the CAs.
+      - repair: Fix any database or disk problem reported in `error`.
+      - repair: Restart the controller to reload the CAs.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -366,7 +375,7 @@ signatures:
       - cause: The cluster had no leader, or the update queue was full.
         check: read `error` and look for other write failures at the same time.
     steps:
-      - do: If the message is frequent, check the cluster's leader and the controller's load.
+      - check: If the message is frequent, check the cluster's leader and the controller's load.
         command: '@cluster list; uptime'
         run-on: the controller's host
 
@@ -403,8 +412,8 @@ diagnoses:
     cause: >-
       A client that has just enrolled can reach a cluster member to which the enrollment has not yet been replicated.
     remedy:
-      - do: Reload the identity or restart the client, so that it authenticates again. It needs no new enrollment.
-      - do: In scripts, wait a few seconds between enrolling an identity and using it.
+      - repair: Reload the identity or restart the client, so that it authenticates again. It needs no new enrollment.
+      - repair: In scripts, wait a few seconds between enrolling an identity and using it.
     confirm:
       - command: ziti edge list identities 'true limit none' -j
         expect: the new identities have the fingerprints that were not found

@@ -21,28 +21,34 @@ signatures:
         confirmed-by: [primary external jwt authentication on auth policy is disabled]
       - cause: The policy allows only other signers.
         confirmed-by: [allowed signers does not contain]
-      - cause: The policy requires a different signer for secondary authentication.
+      - id: secondary-external-jwt
+        cause: The policy requires a different signer for secondary authentication.
         if: {text: [secondary external jwt]}
+      - {id: allowed-signers-does, if: {text: [allowed signers does not contain]}}
     steps:
-      - do: >-
+      - repair: >-
           Have the client authenticate with a method that the policy allows, such as its certificate, and send the
           token as a second factor.
-        if: {not-text: [secondary external jwt, allowed signers does not contain]}
-      - do: Log in at the provider whose signer the policy requires, which the error names.
-        if: {text: [secondary external jwt]}
-      - do: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
+        for: not secondary-external-jwt or allowed-signers-does
+      - repair: Log in at the provider whose signer the policy requires, which the error names.
+        for: secondary-external-jwt
+      - repair: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
         warning: this affects every identity with the policy. The CLI replaces the list, so repeat its signers.
-        if: {text: [allowed signers does not contain]}
-      - do: To let the provider alone authenticate users, allow external JWTs in the policy.
+        for: allowed-signers-does
+        risky: true # REVIEW
+      - repair: To let the provider alone authenticate users, allow external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: >-
           every identity with this policy can then authenticate with a token instead of its certificate or password,
           from any signer unless the policy lists some. In 2.x, the update clears the policy's tags.
-        if: {not-text: [secondary external jwt, allowed signers does not contain]}
-      - do: To allow it for this user only, assign another policy instead.
+        for: [not secondary-external-jwt or allowed-signers-does, any]
+        risky: true # REVIEW
+      - repair: To allow it for this user only, assign another policy instead.
         command: ziti edge update identity {identityId} -P {.policy|the policy name}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-      - do: Review the identity's auth policy.
+        risky: true # REVIEW
+        for: any
+      - check: Review the identity's auth policy.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
     see-also: In 2.0 and later, the controller gives no reason for a rejected authentication.
 
@@ -84,14 +90,16 @@ signatures:
         check: run `ziti edge list auth-policies`.
         after: [write-authentication-policy]
     steps:
-      - do: >-
+      - check: >-
           Compare a rejected token's issuer, audience, expiry and identity claim with the signer, and correct
           whichever differs.
         command: ziti edge list ext-jwt-signers -j
-      - do: If they match, check that an identity has the user's external ID and that its auth policy allows the signer.
-      - do: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
+      - check: >-
+          If they match, check that an identity has the user's external ID and that its auth policy allows the signer.
+      - repair: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
         versions: '>=2.0 <2.1'
-      - do: If all users are affected, check that the controller can reach the provider and whether the signer changed.
+      - check: >-
+          If all users are affected, check that the controller can reach the provider and whether the signer changed.
     see-also: >-
       In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
       with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
@@ -140,23 +148,23 @@ signatures:
       - cause: The token expired, or the clocks are skewed.
         confirmed-by: [token is expired, used before issued]
     steps:
-      - do: Find the reason in the `error` field.
-        finds: reason
-      - do: >-
+      - check: Find the reason in the `error` field.
+        for: error-unknown
+      - check: >-
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
         command: ziti ops verify ext-jwt-signer oidc {.signer|the signer name} --controller-url {.url|the URL} --authenticate
         run-on: a host with a browser
         versions: '>=1.5'
-      - do: Check the signer's issuer, audience and claims property.
+      - check: Check the signer's issuer, audience and claims property.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the identity's external ID is wrong, correct it.
+      - repair: If the identity's external ID is wrong, correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
-      - do: If the user's auth policy does not allow this signer, assign one that does.
+      - repair: If the user's auth policy does not allow this signer, assign one that does.
         command: ziti edge update identity {.name|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-      - do: If all users are affected, correct the signer using the options in `--help`.
+      - repair: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
@@ -196,13 +204,13 @@ signatures:
       - cause: With password authentication, the username's identity was deleted.
         check: run `ziti edge list identities 'id="ID"'`.
     steps:
-      - do: If the user has no identity, create one.
+      - repair: If the user has no identity, create one.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
-      - do: If the user has an identity, set its external ID.
+      - repair: If the user has an identity, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
-      - do: If all users are affected, correct the signer's claims property.
+      - repair: If all users are affected, correct the signer's claims property.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim} -x
         warning: >-
           users matched by the old claim or by internal ID are locked out. This also clears the signer's cached keys
@@ -221,10 +229,10 @@ signatures:
     retried: {limit: 10m}
     meaning: The controller rejected the token because the claim named by `claimsProperty` is missing or is not text.
     steps:
-      - do: Compare the signer's `claimsProperty` with the claims in the token.
+      - check: Compare the signer's `claimsProperty` with the claims in the token.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the property is correct, configure the provider to include that claim.
-      - do: If the property is wrong, correct it.
+      - repair: If the property is correct, configure the provider to include that claim.
+      - repair: If the property is wrong, correct it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
         warning: users matched by the old claim are locked out.
     samples:
@@ -260,49 +268,55 @@ signatures:
         confirmed-by: [dial tcp, no such host, Client.Timeout, context deadline exceeded]
       - cause: The provider's TLS certificate is not trusted by the system CA store on the controller's host.
         confirmed-by: [unknown authority]
-        stage: tls
+        if: {state: tls-fails}
       - cause: The `jwksEndpoint` URL is wrong and returns an error or a web page.
         check: run `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [status code was not 200 OK, invalid content type]
-        stage: response
-      - cause: The `edge.externalJwtSigners.jwksFetch` settings (1.6.20 or 2.0.3 and later) block the address.
+        if: {state: response-fails}
+      - id: not-permitted
+        cause: The `edge.externalJwtSigners.jwksFetch` settings (1.6.20 or 2.0.3 and later) block the address.
         if: {text: [is not permitted]}
-      - cause: The signer's static PEM contains no certificate.
+      - id: did-not-parse
+        cause: The signer's static PEM contains no certificate.
         if: {text: [did not parse to any certificates]}
+      - {id: illegal-base64-data, if: {text: [illegal base64 data]}}
+      - {id: illegal-base64-data-2, if: {text: [illegal base64 data, x509]}}
+      - {id: unknown-authority, if: {text: [unknown authority]}}
     steps:
-      - do: Test the JWKS endpoint.
+      - check: Test the JWKS endpoint.
         command: '@curl -v {jwksEndpoint|the JWKS URL}'
         run-on: the controller's host
         warning: do not restart the controller until this works; that clears its cached keys.
-        if: {not-text: [illegal base64 data, did not parse to any certificates]}
-      - do: >-
+        for: not did-not-parse or illegal-base64-data
+      - repair: >-
           Allow the controller to reach the provider in DNS and firewalls, or restore the provider. Versions 1.6.20
           and 2.0.3 ignore `HTTPS_PROXY`.
-        stage: connect
-        if: {not-text: [illegal base64 data, did not parse to any certificates, is not permitted, x509]}
-      - do: Add the provider's CA to the system trust store, then restart the controller.
+        for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
+        risky: true # REVIEW
+      - repair: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-        if: {text: [unknown authority]}
-      - do: Correct the `edge.externalJwtSigners.jwksFetch` setting that the error names, then restart the controller.
+        for: unknown-authority
+      - repair: >-
+          Correct the `edge.externalJwtSigners.jwksFetch` setting that the error names, then restart the controller.
         command: zlog rules show idp-keys-address-forbidden
         run-on: the controller's host
         warning: >-
           do not create or replace `allowedHostnames`; it blocks every provider that it omits. Restarting interrupts
           logins and new dials through this controller. In a cluster, restart one at a time.
-        if: {text: [is not permitted]}
-      - do: Configure the signer with the provider's signing certificate in PEM format.
-        if: {text: [did not parse to any certificates]}
-      - do: >-
+        for: not-permitted
+      - repair: Configure the signer with the provider's signing certificate in PEM format.
+        for: did-not-parse
+      - prevent: >-
           Upgrade the controller, or configure the signer with the provider's signing certificate instead of a JWKS
           endpoint.
         warning: with a static certificate, users are locked out when the provider rotates its key.
-        if: {text: [illegal base64 data]}
-      - do: If the JWKS URL is wrong, update the signer with CLI 1.6.1 or later.
+        for: illegal-base64-data
+      - repair: If the JWKS URL is wrong, update the signer with CLI 1.6.1 or later.
         command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
         warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
-        if: {not-text: [illegal base64 data, did not parse to any certificates]}
+        for: not did-not-parse or illegal-base64-data
     see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
       were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).
@@ -326,27 +340,32 @@ signatures:
         check: the error identifies the setting.
       - cause: The endpoint is a link-local or cloud metadata address, which is always blocked.
         if: {text: ['metadata, link-local or unspecified address']}
+      - {id: jwks-fetch-denied, if: {text: [jwksFetch.deniedHostnames, jwksFetch.deniedIPs]}}
+      - {id: jwks-fetch-allowed, if: {text: [jwksFetch.allowedHostnames]}}
+      - {id: jwks-fetch-block, if: {text: [jwksFetch.blockPrivateAddresses]}}
+      - id: jwks-fetch-denied-2
+        if: {text: [jwksFetch.denied, jwksFetch.allowedHostnames, jwksFetch.blockPrivateAddresses]}
     steps:
-      - do: Find the blocking setting in the `error` field.
-      - do: >-
+      - check: Find the blocking setting in the `error` field.
+      - repair: >-
           If the endpoint is correct and `deniedHostnames` or `deniedIPs` blocks it, narrow or remove only the
           matching entry. An allow list cannot override it.
         warning: the controller can then fetch from everything that the entry no longer covers.
-        if: {text: [jwksFetch.deniedHostnames, jwksFetch.deniedIPs]}
-      - do: If the endpoint is correct and `allowedHostnames` blocks it, append its hostname to that list.
+        for: jwks-fetch-denied
+      - repair: If the endpoint is correct and `allowedHostnames` blocks it, append its hostname to that list.
         warning: keep the other entries, and do not create this list; it blocks every provider that it omits.
-        if: {text: [jwksFetch.allowedHostnames]}
-      - do: >-
+        for: jwks-fetch-allowed
+      - repair: >-
           If the endpoint is correct and `blockPrivateAddresses` blocks it, append its address to `allowedIPs`,
           keeping the other entries.
-        if: {text: [jwksFetch.blockPrivateAddresses]}
-      - do: If you changed `edge.externalJwtSigners.jwksFetch`, restart the controllers one at a time.
+        for: jwks-fetch-block
+      - repair: If you changed `edge.externalJwtSigners.jwksFetch`, restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
         impact: stop
-        if: {text: [jwksFetch.denied, jwksFetch.allowedHostnames, jwksFetch.blockPrivateAddresses]}
-      - do: If the endpoint is wrong, update the signer.
+        for: jwks-fetch-denied-2
+      - repair: If the endpoint is wrong, update the signer.
         command: ziti edge update ext-jwt-signer '{name}' -u {.url|the URL}
         warning: a wrong URL locks out every user of this provider. In 2.x, the update clears the signer's tags.
     see-also: A hostname that resolves to a blocked address is detected only when the keys are fetched.
@@ -374,10 +393,10 @@ signatures:
       - cause: The signer was deleted or never created.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Compare `issuer` with each signer's, including any trailing slash. `knownIssuers` lists them, if logged.
-      - do: If the issuer is your provider and has no signer, create one using the options in `--help`.
+      - check: Compare `issuer` with each signer's, including any trailing slash. `knownIssuers` lists them, if logged.
+      - repair: If the issuer is your provider and has no signer, create one using the options in `--help`.
         command: ziti edge create ext-jwt-signer --help
-      - do: If the signer's issuer has a typo, set it to the logged value.
+      - repair: If the signer's issuer has a typo, set it to the logged value.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -l {.issuer}
         warning: >-
           use only your own provider's issuer, because its tokens will grant network access. Tokens from the old
@@ -404,9 +423,9 @@ signatures:
     retried: {subject: [kid]}
     meaning: The token's `iss` claim is missing, empty or not a string, so the controller cannot match it to a signer.
     steps:
-      - do: Look up the signer's issuer.
+      - check: Look up the signer's issuer.
         command: ziti edge list ext-jwt-signers -j
-      - do: Configure the provider or custom signer to put exactly that value in the `iss` claim.
+      - repair: Configure the provider or custom signer to put exactly that value in the `iss` claim.
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
     samples:
       match:
@@ -429,8 +448,8 @@ signatures:
       - cause: An administrator disabled the signer.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Find out who disabled the signer and why.
-      - do: If it was disabled by mistake, enable it.
+      - investigate: Find out who disabled the signer and why.
+      - repair: If it was disabled by mistake, enable it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
         warning: this restores access for every user of the provider. In 2.x, the update clears the signer's tags.
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
@@ -458,15 +477,15 @@ signatures:
       - cause: The client sends the ID token instead of the access token, or vice versa.
         check: look at `targetToken` in `ziti edge list ext-jwt-signers -j`.
     steps:
-      - do: Compare the token's `aud` claim with the signer's audience.
+      - check: Compare the token's `aud` claim with the signer's audience.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the token's audience is wrong, correct it at the identity provider.
-      - do: If the signer's audience is wrong, correct it.
+      - repair: If the token's audience is wrong, correct it at the identity provider.
+      - repair: If the signer's audience is wrong, correct it.
         command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} -a {.audience}
         warning: >-
           this affects every user of the signer. Never use another application's audience, because its tokens would
           then be accepted too. In 2.x, the update clears the signer's tags.
-      - do: If clients send the wrong token, set the target token to ACCESS or ID.
+      - repair: If clients send the wrong token, set the target token to ACCESS or ID.
         command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} --target-token {.access|ACCESS or ID}
         warning: >-
           a wrong value locks out every user of the signer once their clients refresh it. In 2.x, the update clears
@@ -495,10 +514,10 @@ signatures:
       - cause: The identity provider or custom signer omits `kid`.
         check: decode a token's header.
     steps:
-      - do: Decode a token's header to confirm that `kid` is missing or empty.
+      - check: Decode a token's header to confirm that `kid` is missing or empty.
         command: printf %s {.token|the JWT from the provider} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
         warning: do not paste the token into a website. It is a credential until it expires.
-      - do: Configure the provider to include `kid` in its tokens.
+      - repair: Configure the provider to include `kid` in its tokens.
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-signer-without-key-id
@@ -518,10 +537,10 @@ signatures:
       - cause: The signer was created without a `kid`.
         check: run `ziti edge list ext-jwt-signers -j`.
     steps:
-      - do: Decode a token's header and compare its `kid` with the logged value.
+      - check: Decode a token's header and compare its `kid` with the logged value.
         command: printf %s {.token|the JWT from the provider} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
         warning: do not paste the token into a website. It is a credential until it expires.
-      - do: If the values differ, set the signer's `kid` to the token's. It accepts only one.
+      - repair: If the values differ, set the signer's `kid` to the token's. It accepts only one.
         command: ziti edge update ext-jwt-signer '{name}' -k {.kid|the key ID}
         warning: in 2.x, the update clears the signer's tags.
     see-also: The message repeats at every startup and signer update.
@@ -549,19 +568,19 @@ signatures:
       - cause: The database was unreadable.
         check: read the `error` field.
     steps:
-      - do: Check that the signer has an issuer. If it was just deleted, no action is needed.
+      - check: Check that the signer has an issuer. If it was just deleted, no action is needed.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the issuer is missing, set it.
+      - repair: If the issuer is missing, set it.
         command: ziti edge update ext-jwt-signer '{name}' -l {.issuer}
         warning: >-
           use only your own provider's issuer, because its tokens will grant network access. In 2.x, the update clears
           the signer's tags.
-      - do: >-
+      - repair: >-
           If a database read failed, fix the database or disk, then save the signer with its current name to force a
           reload.
         command: ziti edge update ext-jwt-signer '{name}' -n '{name}'
         warning: in 2.x, the update clears the signer's tags.
-      - do: If the signer still does not load, restart the controller.
+      - repair: If the signer still does not load, restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -592,7 +611,7 @@ signatures:
       - cause: A proxy strips the `Authorization` header.
         check: all users of the provider are affected.
     steps:
-      - do: Wait a few minutes for the user to finish logging in at the provider.
-      - do: If authentication never succeeds, upgrade the client.
-      - do: If all users are affected, make sure that the proxy forwards the `Authorization` header.
+      - repair: Wait a few minutes for the user to finish logging in at the provider.
+      - repair: If authentication never succeeds, upgrade the client.
+      - repair: If all users are affected, make sure that the proxy forwards the `Authorization` header.
         run-on: the proxy

@@ -27,14 +27,14 @@ signatures:
       - cause: The token's audience or issuer does not match the signer.
         check: compare the token's `aud` and `iss` claims with the expected value in `error`.
     steps:
-      - do: Read the `error` field, and look for a nearby `identity not found by externalId` message.
-      - do: If the token has expired, ask the user to log in at the provider again.
-      - do: If that message appears, set the identity's external ID to the claim ID in `error`.
+      - investigate: Read the `error` field, and look for a nearby `identity not found by externalId` message.
+      - repair: If the token has expired, ask the user to log in at the provider again.
+      - repair: If that message appears, set the identity's external ID to the claim ID in `error`.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
         warning: >-
           verify who owns this ID; they gain this identity's access. A device whose certificate maps to the old external
           ID is locked out.
-      - do: If all users are affected, correct the signer using the options in `--help`.
+      - repair: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           this clears the signer's cached keys and tags. All its users are locked out for as long as the provider is
@@ -57,11 +57,11 @@ signatures:
       - cause: The external ID is assigned to the wrong identity.
         check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
     steps:
-      - do: Log out at the provider and log in with the correct account.
+      - repair: Log out at the provider and log in with the correct account.
         run-on: the device
-      - do: If the account is correct, find the identity that has its external ID.
+      - check: If the account is correct, find the identity that has its external ID.
         command: ziti edge list identities 'externalId="{.externalid|the external ID}"'
-      - do: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
+      - repair: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
         command: ziti edge update identity {.wrong|the wrong value} -x '' && ziti edge update identity {.right|the correct value} -x {.externalid|the external ID}
         warning: >-
           both identities lose their current external IDs, which locks out any certificate or provider that maps to
@@ -90,11 +90,12 @@ signatures:
         check: the leader logs `peer … has no certificate`.
       - cause: The database was unreadable.
         check: read the `error` field.
+      - {id: no-certificates-found, if: {text: [no certificates found]}}
     steps:
-      - do: Check that the cluster has a leader and that all members are connected.
+      - check: Check that the cluster has a leader and that all members are connected.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Restart the peer identified in the message so that it republishes its certificate.
+      - repair: Restart the peer identified in the message so that it republishes its certificate.
         command: '@restart ziti-controller'
         run-on: the controller named in the record
         warning: >-
@@ -102,10 +103,10 @@ signatures:
           through it pause until it is back.
         impact: stop
         member: '{.another}'
-        if: {text: [no certificates found]}
-      - do: Fix the database problem reported in `error`, then restart the controller that logged it.
+        for: no-certificates-found
+      - repair: Fix the database problem reported in `error`, then restart the controller that logged it.
         warning: authentication and new connections through this controller pause during the restart.
-        if: {not-text: [no certificates found]}
+        for: not no-certificates-found
     see-also: >-
       Peers do not learn a renewed certificate until its controller restarts, and routers then log `public key not
       found`. This is a known bug, openziti/ziti#4116 (open).
@@ -142,10 +143,10 @@ signatures:
       - cause: A custom application uses a redirect URI that is not in the `edge-oidc` API's `redirectURIs`.
         check: review the controller's `web` configuration.
     steps:
-      - do: >-
+      - investigate: >-
           Read the reason at the end of the message. An expired or revoked token needs no action, because the client
           re-authenticates.
-      - do: >-
+      - repair: >-
           If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` option under `web`,
           then restart the controllers one at a time.
         run-on: each controller's host
@@ -176,9 +177,9 @@ signatures:
       - cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
         confirmed-by: [not covered by any active server certificate SAN]
     steps:
-      - do: Check whether OIDC discovery returns 404 for the hostname that clients use.
+      - check: Check whether OIDC discovery returns 404 for the hostname that clients use.
         command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
-      - do: >-
+      - repair: >-
           Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, keeping the other
           entries, then restart the controllers one at a time.
         command: '@restart ziti-controller'
@@ -205,7 +206,7 @@ signatures:
       - cause: The key is neither RSA nor a 256-, 384- or 521-bit elliptic-curve key.
         check: read the `publicKeyType` field.
     steps:
-      - do: >-
+      - repair: >-
           Reissue the certificate with the same SANs and an RSA key or a 256-, 384- or 521-bit elliptic-curve key,
           then restart that controller so that its peers learn it.
         run-on: the controller named in `subject`
@@ -234,20 +235,23 @@ signatures:
       - cause: Tokens are being refreshed faster than revocations can be written.
         check: review `edge.oidc.revocationMaxQueued`, which defaults to 25,000.
         confirmed-by: [queue full]
+      - {id: queue-full, if: {text: [queue full]}}
     steps:
-      - do: Check for a cluster leader, and restore one first if there is none.
+      - check: Check for a cluster leader, and restore one first if there is none.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Revoke the logged token manually. The client already has its replacement.
+      - repair: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
         versions: '>=2.0'
-        if: {text: [queue full]}
-      - do: If you suspect that tokens were stolen, revoke all of the identity's sessions.
+        for: queue-full
+        risky: true # REVIEW
+      - repair: If you suspect that tokens were stolen, revoke all of the identity's sessions.
         command: ziti edge create revocation identity {.identityid|the identity ID}
         warning: >-
           this disconnects the identity's clients until they re-authenticate. To block access, you must also disable
           the identity.
         versions: '>=2.0'
+        risky: true # REVIEW
 
   - id: oidc-certificate-does-not-fit-session
     aliases: [oidc-pop-failed, api-token-refused]
@@ -269,30 +273,33 @@ signatures:
       The API session is bound to a certificate, but the request presented no valid matching one, so the controller
       returned `401`.
     causes:
-      - cause: A proxy in front of the controller terminates TLS.
+      - id: no-client-certificate
+        cause: A proxy in front of the controller terminates TLS.
         check: all clients fail, and they do not see the controller's own certificate.
         if: {text: [no client certificate presented]}
       - cause: The client renewed its certificate, or its token was copied to another host.
         check: only one `fingerprint` is affected, and re-authenticating fixes it.
         if: {text: [does not match any bound fingerprint]}
-      - cause: The certificate expired during the API session.
+      - id: expired
+        cause: The certificate expired during the API session.
         if: {text: [is expired]}
-      - cause: The issuing CA was removed or disabled.
+      - id: not-issued-by
+        cause: The issuing CA was removed or disabled.
         check: run `ziti edge list cas`.
         if: {text: [not issued by a trusted CA]}
     steps:
-      - do: Re-authenticate the client, which is enough after a certificate renewal.
+      - repair: Re-authenticate the client, which is enough after a certificate renewal.
         run-on: the device
-      - do: If all clients fail, check that their address presents the controller's own certificate.
+      - check: If all clients fail, check that their address presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: an external host
-        if: {text: [no client certificate presented]}
-      - do: If the certificate is a proxy's, switch the proxy to TLS passthrough.
+        for: no-client-certificate
+      - repair: If the certificate is a proxy's, switch the proxy to TLS passthrough.
         run-on: the proxy
         warning: the change briefly drops connections through the proxy.
-        if: {text: [no client certificate presented]}
-      - do: >-
+        for: no-client-certificate
+      - check: >-
           Check whether the CA was deliberately removed or disabled. For an expired certificate, see
           `login-cert-expired`.
         command: ziti edge list cas
-        if: {text: [is expired, not issued by a trusted CA]}
+        for: expired or not-issued-by

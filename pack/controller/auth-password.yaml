@@ -25,12 +25,12 @@ signatures:
         check: >-
           there are many failures per minute or many usernames. The `authentication` events record the source address.
     steps:
-      - do: Retry with the correct password, and update any script or saved login that has an old one.
-      - do: >-
+      - repair: Retry with the correct password, and update any script or saved login that has an old one.
+      - repair: >-
           If the user forgot the password, reset it. Update any client that stores it, or its retries may lock the
           identity.
         command: ziti edge update authenticator updb --identity {identityId}
-      - do: >-
+      - repair: >-
           If there are many failures or many usernames, block their source; the `authentication` events record its
           address.
     see-also: >-
@@ -61,11 +61,11 @@ signatures:
           unknown.
         check: it logs `no default admin exists` at startup.
     steps:
-      - do: List the existing usernames.
+      - check: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
-      - do: If the identity should have a password but has none, create one.
+      - repair: If the identity should have a password but has none, create one.
         command: ziti edge create authenticator updb {.identity} {.username|the username}
-      - do: If even `admin` is unknown, check the startup log to find out why the database is empty.
+      - check: If even `admin` is unknown, check the startup log to find out why the database is empty.
         run-on: the controller's host
         warning: do not initialize this controller if the network has others. That would bootstrap a second cluster.
 
@@ -89,8 +89,8 @@ signatures:
         check: no wrong passwords precede the lockout, and a script typically logs in repeatedly.
         if: {versions: <2.0}
     steps:
-      - do: Check for password guessing, shown by many usernames or many failures per minute.
-      - do: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
+      - check: Check for password guessing, shown by many usernames or many failures per minute.
+      - repair: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
         command: '@restart ziti-controller'
         run-on: the controller that logged the message
         warning: >-
@@ -98,41 +98,48 @@ signatures:
           one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
-      - do: Authenticate to the management API and copy `token` from the response.
+      - repair: Authenticate to the management API and copy `token` from the response.
         command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           Unlock the identity through the API, because the CLI has no command for it. By default, the lockout does not
           expire.
         command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: unlocking the identity allows any password-guessing attack to resume.
-      - do: Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
+      - prevent: >-
+          Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.number}
         warning: >-
           the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
           In 2.x, the update clears the policy's tags.
         versions: <2.0
-      - do: Restore the previous limit after the upgrade.
+        risky: true # REVIEW
+        for: any
+      - repair: Restore the previous limit after the upgrade.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.previous-limit|the previous limit}
         versions: <2.0
         warning: in 2.x, the update clears the policy's tags.
-      - do: >-
+        risky: true # REVIEW
+        for: any
+      - repair: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
           administrator with a new username. Then start it again.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.new-username|an unused username} {.password}
         run-on: the sole controller's host, as the service user
         warning: do not do this in a cluster, because the controllers' databases would diverge.
-      - do: >-
+      - repair: >-
           If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore it
           with `zlog rules show recipe-restore-cluster`.
         command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
         run-on: the leader's host, as the service user
         warning: >-
           this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
-      - do: If you added a debug administrator, use it to unlock the original one, then delete it.
+      - repair: If you added a debug administrator, use it to unlock the original one, then delete it.
         command: ziti edge delete identity debug-admin
         warning: confirm first that the original administrator can log in, or you will be locked out again.
+        risky: true # REVIEW
+        for: any
     see-also: >-
       Later attempts log `identity is disabled`, even with a certificate. If the `admin` policy has a limit (`default`
       has none), anyone who can reach the API can lock it out. The 1.x counter bug is openziti/ziti#3333, fixed in
@@ -158,11 +165,13 @@ signatures:
         check: '`max attempts exceeded` was logged for the same `identityId` at `disabledAt`.'
       - cause: An administrator disabled the identity.
         check: no lockout was logged at `disabledAt`. Entity change events show who made the change.
+      - {id: username, if: {field: [username]}}
     steps:
-      - do: >-
+      - investigate: >-
           Find out who disabled the identity and why. A password lockout is logged as `max attempts exceeded`, and a
           temporary one ends at `disabledUntil`.
-      - do: If failed passwords caused a lockout, restart the controller first, or the next login will lock it again.
+      - repair: >-
+          If failed passwords caused a lockout, restart the controller first, or the next login will lock it again.
         command: '@restart ziti-controller'
         run-on: the controller that logged `max attempts exceeded`
         warning: >-
@@ -170,12 +179,12 @@ signatures:
           one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
-        if: {field: username}
-      - do: Enable the identity through the management API, because the CLI has no command for it.
+        for: username
+      - repair: Enable the identity through the management API, because the CLI has no command for it.
         command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
-      - do: If you need a session token for that request, authenticate and copy `token` from the response.
+      - repair: If you need a session token for that request, authenticate and copy `token` from the response.
         command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
 
@@ -198,21 +207,27 @@ signatures:
         check: run `ziti edge list auth-policies 'id="AUTHPOLICYID"'`.
       - cause: A user who should use the identity provider tried an old identity file or password.
         check: the policy allows only ext-jwt.
+      - {id: does-not-allow, if: {text: [does not allow updb]}}
+      - {id: invalid-certificate-authentication, if: {text: [invalid certificate authentication]}}
     steps:
-      - do: Check which methods the auth policy allows.
+      - check: Check which methods the auth policy allows.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - do: Authenticate with an allowed method, such as the identity provider.
-      - do: If this identity needs the rejected method, assign a policy that allows it.
+      - repair: Authenticate with an allowed method, such as the identity provider.
+      - repair: If this identity needs the rejected method, assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-      - do: Allow certificates in the policy only if every identity that uses it needs them.
+        risky: true # REVIEW
+        for: any
+      - repair: Allow certificates in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy. In 2.0, it also clears its tags.
-        if: {not-text: [does not allow updb]}
-      - do: Allow passwords in the policy only if every identity that uses it needs them.
+        for: [not does-not-allow, any]
+        risky: true # REVIEW
+      - repair: Allow passwords in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-allowed
         warning: this allows passwords for every identity with the policy. In 2.0, it also clears its tags.
-        if: {not-text: [invalid certificate authentication]}
+        for: [not invalid-certificate-authentication, any]
+        risky: true # REVIEW
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
@@ -236,11 +251,11 @@ signatures:
       - cause: The database was unreadable.
         check: read `error` and look for other database errors at the same time.
     steps:
-      - do: Check whether the auth policy still exists.
+      - check: Check whether the auth policy still exists.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - do: If several identities are affected, run a read-only integrity check.
+      - check: If several identities are affected, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - do: If the policy no longer exists, assign the identity another one.
+      - repair: If the policy no longer exists, assign the identity another one.
         command: ziti edge update identity {identityId} -P default
         warning: >-
           `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a
@@ -264,6 +279,6 @@ signatures:
       - cause: The database was unreadable.
         check: other users also fail. Read the `error` field.
     steps:
-      - do: Check whether other users also fail. If so, investigate the database errors first.
-      - do: If only this user is affected, reset the password and update any client that stores it.
+      - check: Check whether other users also fail. If so, investigate the database errors first.
+      - repair: If only this user is affected, reset the password and update any client that stores it.
         command: ziti edge update authenticator updb --identity {identityId}

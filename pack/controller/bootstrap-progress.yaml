@@ -115,12 +115,12 @@ signatures:
     causes:
       - cause: The other controller has not started yet.
         confirmed-by: [connection refused]
-        stage: connect
+        if: {state: connect-fails}
       - cause: The listed address is wrong or blocked.
         confirmed-by: [no such host, timeout]
       - cause: The controllers do not accept each other's certificates.
         confirmed-by: [x509, 'remote error: tls']
-        stage: tls
+        if: {state: tls-fails}
     remedy: Start the other controller, or correct its address in the member list.
     samples:
       match:

@@ -20,9 +20,9 @@ signatures:
         check: confirm the controller's version.
         if: {versions: '>=1.4.0 <1.4.3'}
     steps:
-      - do: Restart the client so that it re-authenticates with its current certificate. This drops its connections.
+      - repair: Restart the client so that it re-authenticates with its current certificate. This drops its connections.
         run-on: the client's host
-      - do: If the error recurs on 1.4.0 to 1.4.2, upgrade the controller to 1.4.3 or later.
+      - prevent: If the error recurs on 1.4.0 to 1.4.2, upgrade the controller to 1.4.3 or later.
         run-on: the controller's host
         warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
@@ -47,7 +47,7 @@ signatures:
       - cause: An SDK application is mixing up its sessions.
         check: identify the application that owns the session.
     steps:
-      - do: Identify the application and report the bug to its developer. No network change is needed.
+      - check: Identify the application and report the bug to its developer. No network change is needed.
 
   - id: dial-router-not-allowed
     aliases: [edge-router-not-allowed]
@@ -75,21 +75,25 @@ signatures:
           the router's tunneler hosts or intercepts the service, and the router is missing from `ziti edge list service
           edge-routers SERVICE`.
         confirmed-by: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]
+      - {id: tunnel-create, if: {text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}}
     steps:
-      - do: Check which of the two lists is missing the router.
+      - check: Check which of the two lists is missing the router.
         command: ziti edge list service edge-routers {.service} 'limit none'; ziti edge list identity edge-routers {.identity} 'limit none'
-        if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
-      - do: If the service does not have the router, create a service edge router policy.
+        for: not tunnel-create
+      - repair: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
-      - do: If the identity does not have the router, create an edge router policy.
+        risky: true # REVIEW
+      - repair: If the identity does not have the router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
-        if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
-      - do: >-
+        for: not tunnel-create
+        risky: true # REVIEW
+      - repair: >-
           If you do not restrict services by router, allow all services on all routers. Service policies still control
           access.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
         warning: this removes every existing restriction of a service to specific routers.
-        if: {not-text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}
+        for: not tunnel-create
+        risky: true # REVIEW
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
@@ -107,7 +111,8 @@ signatures:
     meaning: >-
       One end of the circuit sent no public key. In the error, `initiator` is the client and `terminator` is the host.
     causes:
-      - cause: The terminator was created manually with the `transport` binding, which cannot encrypt.
+      - id: terminator-did-not
+        cause: The terminator was created manually with the `transport` binding, which cannot encrypt.
         check: look at the Binding column in `ziti edge list service terminators NAME`.
         if: {text: [terminator did not send]}
       - cause: The host bound the service before encryption was enabled.
@@ -117,27 +122,28 @@ signatures:
         check: restarting the client fixes it.
         if: {text: [initiator did not send]}
     steps:
-      - do: Check the terminator's Binding column.
+      - check: Check the terminator's Binding column.
         command: ziti edge list service terminators {.service}
-        if: {text: [terminator did not send]}
-      - do: >-
+        for: terminator-did-not
+      - repair: >-
           Restart the end that sent no key: the client for `initiator`, or the host for `terminator` unless its
           binding is `transport`.
-        always: true
         warning: restarting drops its open connections.
-      - do: >-
+        for: any
+      - repair: >-
           If the binding is `transport`, create a terminator that supports encryption at the same address. Add any
           `--instance-id`, `--cost` and `--precedence` of the old one.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-        if: {text: [terminator did not send]}
-      - do: Test the service. Dials that use the old terminator will still fail.
-        if: {text: [terminator did not send]}
-      - do: Delete the old terminator, leaving encryption enabled.
+        for: terminator-did-not
+      - check: Test the service. Dials that use the old terminator will still fail.
+        for: terminator-did-not
+      - repair: Delete the old terminator, leaving encryption enabled.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           confirm that the ID belongs to the `transport` terminator. A deleted terminator is not recreated
           automatically.
-        if: {text: [terminator did not send]}
+        for: terminator-did-not
+        risky: true # REVIEW
     see-also: >-
       The client receives the same error. When the terminator is at fault, the controller creates the circuit and then
       removes it.
@@ -157,14 +163,14 @@ signatures:
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
         confirmed-by: [tunneling not enabled]
     steps:
-      - do: >-
+      - repair: >-
           Enable tunneling for the router. If it should not tunnel, remove the `tunnel` listener from its
           configuration instead.
         command: ziti edge update edge-router {routerId|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
-      - do: Restart the router if it has exited or the error persists.
+      - repair: Restart the router if it has exited or the error persists.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
@@ -189,23 +195,24 @@ signatures:
       - cause: The configuration was copied from a tunneler-enabled router.
         check: look for a `tunnel` binding under `listeners`.
         if: {not-text: [timeout, channel closed]}
-      - cause: The controller did not respond within 30 seconds, or the control channel closed.
+      - id: timeout
+        cause: The controller did not respond within 30 seconds, or the control channel closed.
         if: {text: [timeout, channel closed]}
     steps:
-      - do: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
+      - repair: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
         command: ziti edge update edge-router {.router|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
-        if: {not-text: [timeout, channel closed]}
-      - do: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
+        for: not timeout
+      - repair: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
         command: '@start ziti-router'
         run-on: the router's host
-        if: {not-text: [timeout, channel closed]}
-      - do: Check that the controller is running and responsive, then start the router.
+        for: not timeout
+      - check: Check that the controller is running and responsive, then start the router.
         command: '@start ziti-router'
         run-on: the router's host
-        if: {text: [timeout, channel closed]}
+        for: timeout
 
   - id: router-tunneler-switched-off
     title: Router's tunneler identity was deleted or disabled
@@ -227,13 +234,13 @@ signatures:
         check: look at `disabled` in `ziti edge list identities 'id="ROUTERID"' -j`.
         if: {not-text: [identity.deleted]}
     steps:
-      - do: Confirm whether the change was intentional.
-      - do: >-
+      - check: Confirm whether the change was intentional.
+      - repair: >-
           If the identity was deleted by mistake, re-enable tunneling. The new identity needs its role attributes and
           direct policy references restored.
         command: ziti edge update edge-router {.routerid|the router ID} --tunneler-enabled
-      - do: If the identity is disabled, enable it with the management API's `identities/ROUTERID/enable` endpoint.
-      - do: If the tunneler does not recover within a few minutes, restart the router.
+      - repair: If the identity is disabled, enable it with the management API's `identities/ROUTERID/enable` endpoint.
+      - repair: If the tunneler does not recover within a few minutes, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
@@ -264,12 +271,13 @@ signatures:
       - cause: The client's API session token expired or was revoked.
         check: read the `error` field.
     steps:
-      - do: Check that the policy advisor shows Dial as Y for the client.
+      - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-      - do: If access was removed by mistake, recreate the Dial policy.
+      - repair: If access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.
-      - do: If Dial is Y, restart the client to get a new API session. This drops its connections.
+        risky: true # REVIEW
+      - repair: If Dial is Y, restart the client to get a new API session. This drops its connections.
         run-on: the client's host
     see-also: The controller then logs `responded with error` with `invalid service` or `invalid api session`.
 
@@ -294,7 +302,7 @@ signatures:
       - cause: The database is closed for a shutdown or snapshot restore.
         check: read `error` and the controller's other messages from the same second.
     steps:
-      - do: Check whether the controller is stopping or has just restored a snapshot.
+      - check: Check whether the controller is stopping or has just restored a snapshot.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: Retry from the client once the controller is running.
+      - repair: Retry from the client once the controller is running.

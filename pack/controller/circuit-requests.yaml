@@ -33,21 +33,23 @@ signatures:
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
         check: run `ziti edge list service configs NAME`.
     steps:
-      - do: >-
+      - repair: >-
           Start the tunneler or application that hosts the service, and keep it running whenever the service is
           needed.
-      - do: If it was running, check that it has Bind access and a router in common with the service.
+      - check: If it was running, check that it has Bind access and a router in common with the service.
         command: ziti edge policy-advisor identities {.host} {.service} -q
-      - do: If Bind is N, create a Bind policy for the hosting identity.
+      - repair: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
         warning: verify the identity first, because it will receive the service's client traffic.
-      - do: If there is no common router, assign one of the hosting identity's routers to the service.
+        risky: true # REVIEW
+      - repair: If there is no common router, assign one of the hosting identity's routers to the service.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{.router}
-      - do: >-
+        risky: true # REVIEW
+      - check: >-
           If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
           require.
         command: ziti edge list service configs {.service}
-      - do: Confirm that the service has a terminator.
+      - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {serviceId|the service name or ID}
     see-also: >-
       The initiating router repeats the error in `failed to dial fabric`. C SDK clients log `failed to connect,
@@ -78,11 +80,11 @@ signatures:
       - cause: The requested instance ID is spelled differently from the host's.
         check: compare it with the Identity column in `ziti edge list service terminators NAME`.
     steps:
-      - do: List the service's instance IDs, shown in the Identity column.
+      - check: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service} 'limit none'
-      - do: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
-      - do: If the host that you need is not listed, start it.
-      - do: >-
+      - repair: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
+      - repair: If the host that you need is not listed, start it.
+      - repair: >-
           If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
           `listenOptions` in `host.v1`.
         warning: clients that dial a specific host by name will then fail.
@@ -117,18 +119,19 @@ signatures:
           connected.
         check: the controller logs `disconnected` for the router with no later `{quote:router-accepted}`.
     steps:
-      - do: Find the service's terminating router in the Router column.
+      - check: Find the service's terminating router in the Router column.
         command: ziti edge list service terminators {.service}
-      - do: Check whether that router is online, and that it is not disabled.
+      - check: Check whether that router is online, and that it is not disabled.
         command: ziti fabric list routers 'name="{.router}"'
-      - do: If the router is offline, start it or restore its connection to the controller.
+      - repair: If the router is offline, start it or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
-      - do: If the router's log shows that it is connected, wait a minute for it to recover, then restart it.
+        for: stopped
+      - repair: If the router's log shows that it is connected, wait a minute for it to recover, then restart it.
         command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
-      - do: Give each hosting identity several routers so that it can tolerate a router failure.
+      - repair: Give each hosting identity several routers so that it can tolerate a router failure.
     see-also: >-
       The controller logs `disconnected` or `heartbeat not received in time` for the router, and names the router and
       terminator at debug level. The circuit event's cause is `NO_ONLINE_TERMINATORS`. The lost registration is
@@ -168,12 +171,12 @@ signatures:
       - cause: The dialer and listener have no link group in common.
         check: compare `link.dialers.groups` with `link.listeners.groups` in the router configurations.
     steps:
-      - do: List the links and look for the two routers. The table shows their names, and the error their IDs.
+      - check: List the links and look for the two routers. The table shows their names, and the error their IDs.
         command: ziti fabric list links 'limit none'
-      - do: If they have no link, allow one to reach the other's link listener, or both to reach a third router.
-      - do: If a link should exist, validate the router's links against the controller.
+      - repair: If they have no link, allow one to reach the other's link listener, or both to reach a third router.
+      - check: If a link should exist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
-      - do: If validation finds a mismatch, restart that router.
+      - repair: If validation finds a mismatch, restart that router.
         command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
@@ -198,8 +201,8 @@ signatures:
       - cause: A router restart or network interruption dropped the link at that moment.
         check: the controller logs `link fault` or `removing failed link` for these routers' link.
     steps:
-      - do: Retry the connection from the client.
-      - do: If the error recurs, search the controller's log for flapping links.
+      - repair: Retry the connection from the client.
+      - check: If the error recurs, search the controller's log for flapping links.
         command: "@log-recent ziti-controller 1h | grep 'link fault'"
         run-on: the controller's host
     see-also: The circuit event's cause is `PATH_MISSING_LINK`.
@@ -221,9 +224,9 @@ signatures:
         check: look at the Terminator Strategy column in `ziti edge list services 'name="NAME"'`.
         if: {text: [terminatorStrategy with name … not found]}
     steps:
-      - do: Check the service's Terminator Strategy column.
+      - check: Check the service's Terminator Strategy column.
         command: ziti edge list services 'name="{.service}"'
-      - do: >-
+      - repair: >-
           If it is not smartrouting, weighted, random or sticky, reset it to the default, which can change the host that
           clients reach.
         command: ziti edge update service {.service} --terminator-strategy smartrouting
@@ -242,9 +245,9 @@ signatures:
     retried: {subject: [error]}
     meaning: The dial or bind for which the router made the request fails.
     steps:
-      - do: Look up the message in the `error` field.
+      - check: Look up the message in the `error` field.
         command: zlog explain {error|the text of the error field}
-        finds: reason
+        for: error-unknown
     see-also: >-
       This is often the controller's only error for a dial that fails before routing. The `token` field is the
       client's session token, a full JWT in 2.0 and later, so keep it secret. In 1.6 and earlier, it matches the token
@@ -270,19 +273,20 @@ signatures:
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
         check: run `ziti edge list services 'id="ID"'`.
-      - cause: If the service still exists, the router's identity no longer has a Bind policy for it.
+      - id: tunnel-create-terminator
+        cause: If the service still exists, the router's identity no longer has a Bind policy for it.
         check: run `ziti edge policy-advisor identities ROUTER SERVICE -q`.
         if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
     steps:
-      - do: Check whether the service ID still exists. A recreated service has a new ID.
+      - check: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{serviceId|the service ID}"'
-      - do: If the service was recreated, wait a minute for the client to refresh its service list.
-        assumes: just-began
-      - do: If the client keeps using the old ID, restart it, which drops its connections.
+      - repair: If the service was recreated, wait a minute for the client to refresh its service list.
+        for: just-began
+      - repair: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
-      - do: If the policy advisor shows Bind as N for the router, restore its Bind policy.
+      - repair: If the policy advisor shows Bind as N for the router, restore its Bind policy.
         command: ziti edge policy-advisor identities {.router} {.service} -q
-        if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
+        for: tunnel-create-terminator
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
 
   - id: dial-session-unknown-to-controller
@@ -312,13 +316,13 @@ signatures:
         check: confirm the controller's version.
         if: {versions: '>=2.0.0 <2.0.3'}
     steps:
-      - do: Check that the policy advisor shows Dial as Y for the client.
+      - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: >-
+      - repair: >-
           If Dial is Y, restart the client, which drops its connections. Go SDK clients renew sessions automatically,
           but ziti-edge-tunnel and the desktop and mobile clients may not.
         run-on: the client's host
-      - do: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, upgrade the controller to 2.0.3.
+      - prevent: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, upgrade the controller to 2.0.3.
         run-on: the controller's host
         warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
@@ -349,8 +353,8 @@ signatures:
       - cause: The client has a legacy API session from another cluster member, and legacy sessions are not replicated.
         check: the identity appears in `ziti edge list api-sessions` only on another member.
     steps:
-      - do: Wait a minute for the client to re-authenticate automatically.
-        assumes: just-began
-      - do: If the client does not recover, restart it, which drops its connections.
+      - repair: Wait a minute for the client to re-authenticate automatically.
+        for: just-began
+      - repair: If the client does not recover, restart it, which drops its connections.
         run-on: the client's host
     see-also: The router logs `failed to dial fabric` with `invalid api session`.

@@ -27,13 +27,12 @@ signatures:
       - cause: The hosting application disconnected and left a stale terminator.
         confirmed-by: [host for terminator address … not found]
     steps:
-      - do: >-
+      - investigate: >-
           Search for `circuit creation failed after` with this circuit ID. A retry that finds no terminator or path
           logs only `responded with error`, without the ID.
         command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
         run-on: the controller's host
-        finds: recovery
-      - do: If dials keep failing, resolve the innermost error on the router that reported it.
+      - repair: If dials keep failing, resolve the innermost error on the router that reported it.
     see-also: >-
       The terminating router logs `failure while handling route update` for the same circuit, whose ID appears in
       `[s/…]`. In 1.x, `attemptNumber` runs 1, 2 and then 3 in the final message. In 2.0 and later, it runs 1, 1, 2.
@@ -62,16 +61,16 @@ signatures:
           the controller logs `failure sending route message` or `heartbeat not received in time` for a router on the
           path.
     steps:
-      - do: Search the terminating router's log for the circuit. The error may appear a minute or two later.
+      - investigate: Search the terminating router's log for the circuit. The error may appear a minute or two later.
         command: '@log-recent ziti-router 1h | grep -wF {circuitId}'
         run-on: the terminating router's host
-      - do: Test the connection to the service's server.
+      - check: Test the connection to the service's server.
         command: '@test-port {.host} {.port}'
         run-on: the terminating router's host
-      - do: Search the controller's log for missed heartbeats from routers on the path.
+      - investigate: Search the controller's log for missed heartbeats from routers on the path.
         command: "@log-recent ziti-controller 1h | grep 'heartbeat not received'"
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If the terminator uses `edge_transport` or `transport`, set `connectTimeout: 5s` in that binding's `options`
           under `dialers:` so that the router reports errors in time.
         run-on: the terminating router's host
@@ -102,19 +101,22 @@ signatures:
         check: '`errorCode` is 5 or higher. The terminator itself is then valid.'
         if: {versions: <2.0}
     steps:
-      - do: Read the next log message, which identifies the router and the reason.
-      - do: >-
+      - investigate: Read the next log message, which identifies the router and the reason.
+      - check: >-
           If it mentions an `xgress factory` or `invalid address`, find the terminator with the wrong binding or
           address.
         command: ziti fabric list terminators 'service="{serviceId}"'
-      - do: If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
+      - repair: >-
+          If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-      - do: If you replaced a terminator, delete the faulty one.
+      - repair: If you replaced a terminator, delete the faulty one.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           deleting a terminator is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications
           and routers manage.
-      - do: >-
+        risky: true # REVIEW
+        for: any
+      - repair: >-
           If the next message reports `unable to create dialer`, fix the router's `edge:` section and `dialers:`
           options instead, then restart it.
         command: '@restart ziti-router'
@@ -149,7 +151,7 @@ signatures:
       - cause: The router responded after the route timeout.
         check: '`timeout creating routes` appears seconds earlier for the same circuit.'
     steps:
-      - do: Investigate the earlier dial failure, if there is one. These messages need no action.
+      - repair: Investigate the earlier dial failure, if there is one. These messages need no action.
     see-also: A `rerouting circuit` or `rerouted circuit` message with the same circuit ID confirms a reroute.
 
   - id: route-message-not-sent
@@ -173,9 +175,9 @@ signatures:
       - cause: A slow network or an overloaded router is congesting the control channel.
         check: look for `heartbeat not received in time` or `unable to check queue time`.
     steps:
-      - do: Check whether the router is online.
+      - check: Check whether the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
-      - do: >-
+      - check: >-
           If the router is offline or the error persists, test its connection to the controller address under `ctrl:`
           in its configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
@@ -206,6 +208,6 @@ signatures:
       - cause: The router disconnected while the dial was in progress.
         check: the controller logs `disconnected` for this `routerId`.
     steps:
-      - do: Find the router's `disconnected` message to learn why its control channel closed.
+      - investigate: Find the router's `disconnected` message to learn why its control channel closed.
         command: '@log-recent ziti-controller 1h | grep disconnected'
         run-on: the controller's host

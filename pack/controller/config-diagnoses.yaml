@@ -12,15 +12,17 @@ diagnoses:
     summary: '{node} could not load its configuration and did not start ({bad.error}).'
     cause: The file has a YAML syntax error or an invalid value.
     resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
+    causes:
+      - {id: nil-not-string, if: {text: ['is nil, not string']}}
     remedy:
-      - do: Correct the line or setting that the error names.
+      - repair: Correct the line or setting that the error names.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
-        if: {not-text: ['is nil, not string']}
-      - do: Fill in the setting that has no value.
+        for: not nil-not-string
+      - repair: Fill in the setting that has no value.
         run-on: '{node}'
         warning: for `db` or `dataDir`, use the previous path, or the controller will start without its data.
-        if: {text: ['is nil, not string']}
+        for: nil-not-string
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -54,20 +56,23 @@ diagnoses:
     summary: '{node} did not start because it found no database or cluster settings.'
     cause: The controller ignores a setting that is misspelled, incorrectly indented or named for a different version.
     resolved-summary: '{node} did not start because it found no database or cluster settings. It has since started.'
+    causes:
+      - id: required-configuration
+        if: {text: [required configuration, required value, identity section not found, 'must provide [ctrl']}
     remedy:
-      - do: Check whether the configuration has a `db`, `raft` or `cluster` section.
+      - check: Check whether the configuration has a `db`, `raft` or `cluster` section.
         command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
         run-on: '{node}'
-        if: {not-text: [required configuration, required value, identity section not found, "must provide [ctrl"]}
-      - do: >-
+        for: not required-configuration
+      - repair: >-
           Add a `cluster` section (`raft` before 1.4) with the original `dataDir`. For a standalone controller, add
           `db` with the original database file instead.
         run-on: '{node}'
         warning: do not use a different path, or the controller will start without its data.
-        if: {not-text: [required configuration, required value, identity section not found, "must provide [ctrl"]}
-      - do: Add the setting that the error names.
+        for: not required-configuration
+      - repair: Add the setting that the error names.
         run-on: '{node}'
-        if: {text: [required configuration, required value, identity section not found, "must provide [ctrl"]}
+        for: required-configuration
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -98,7 +103,7 @@ diagnoses:
       controller that has `ctrl.options`.
     resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing. It has since started.'
     remedy:
-      - do: >-
+      - repair: >-
           Set `ctrl.options.advertiseAddress` to an address that peers can reach, such as `tls:host:6262`. The host
           must be in the certificate's SANs.
         run-on: '{node}'
@@ -135,20 +140,22 @@ diagnoses:
     cause: The path comes from the command line or the systemd unit.
     resolved-summary: >-
       {node} did not start because it could not open {bad.path|its configuration file}. It has since started.
+    causes:
+      - {id: permission-denied, if: {text: [permission denied]}}
     remedy:
-      - do: Check the service's configuration path and working directory.
+      - check: Check the service's configuration path and working directory.
         command: systemctl cat ziti-controller
         run-on: '{node}'
-        if: {not-text: [permission denied]}
-      - do: Correct the path, or restore the file.
+        for: not permission-denied
+      - repair: Correct the path, or restore the file.
         run-on: '{node}'
         warning: >-
           do not generate a new configuration for an existing controller. A different `dataDir` would start it without
           its data.
-        if: {not-text: [permission denied]}
-      - do: Give the service user read access to the file and its directories.
+        for: not permission-denied
+      - repair: Give the service user read access to the file and its directories.
         run-on: '{node}'
-        if: {text: [permission denied]}
+        for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -175,25 +182,30 @@ diagnoses:
     summary: Another process on {node} is already listening on {taken.address|the port}.
     cause: The controller cannot accept connections there until it is restarted with the address available.
     resolved-summary: '{node} could not open a listener at startup. It has since started.'
+    causes:
+      - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
+      - {id: address-already-in, if: {text: [address already in use]}}
+      - {id: address-already-in-use, if: {text: [address already in use, cannot assign requested address]}}
     remedy:
-      - do: Find the process that is using {taken.address|the port}.
+      - check: Find the process that is using {taken.address|the port}.
         command: '@show-ports'
         run-on: '{node}'
-        if: {not-text: [cannot assign requested address]}
-      - do: Stop that process. If you need it, move the controller's listener to another port instead.
+        for: not cannot-assign-requested
+      - repair: Stop that process. If you need it, move the controller's listener to another port instead.
         run-on: '{node}'
         warning: >-
           if it is another controller, it may be the one that serves the network. A new port cuts off every router,
           client and peer that uses the old one. Do not stop another process until you know what depends on it.
-        if: {not-text: [cannot assign requested address]}
-      - do: If the address is not assigned to the host, restore it or correct the listener's bind address.
+        for: not cannot-assign-requested
+      - repair: If the address is not assigned to the host, restore it or correct the listener's bind address.
         command: ip addr
         run-on: '{node}'
         warning: do not change the advertised address, which other nodes use to connect.
-        if: {not-text: [address already in use]}
-      - do: If the port is free and below 1024, give the service `CAP_NET_BIND_SERVICE`.
+        for: not address-already-in
+      - repair: If the port is free and below 1024, give the service `CAP_NET_BIND_SERVICE`.
         run-on: '{node}'
-        if: {not-text: [address already in use, cannot assign requested address]}
+        for: [not address-already-in-use, any]
+        risky: true # REVIEW
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -222,10 +234,10 @@ diagnoses:
     cause: The peer is unreachable from that host until the name resolves.
     resolved-summary: '{node} could not reach the peer at {dial.address} while its name did not resolve.'
     remedy:
-      - do: Test DNS resolution of the hostname.
+      - check: Test DNS resolution of the hostname.
         command: '@resolve {dial.address.host|the host in that address}'
         run-on: '{node}'
-      - do: Restore the DNS record, or add the name to each member's hosts file.
+      - repair: Restore the DNS record, or add the name to each member's hosts file.
         warning: do not change the advertised address instead, or the controller must be re-added to the cluster.
     confirm:
       - command: '@resolve {dial.address.host|the host in that address}'
@@ -257,18 +269,18 @@ diagnoses:
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     resolved-summary: The cluster kept dialing {change.member} at {change.old}, where it could no longer be reached.
     remedy:
-      - do: Restore the old address, {change.old}, and restart the controller.
+      - repair: Restore the old address, {change.old}, and restart the controller.
         run-on: '{change.member}'
         warning: >-
           do not add {change.member} again at its new address. It is the leader, so that fails and can shut down its
           Raft. It cannot transfer leadership either, because no other voter can be elected without it.
         if: {known: change.irreplaceable}
-      - do: >-
+      - repair: >-
           To move {change.member} later, first start or add voters until the others are a majority without it, which
           takes at least three voters in all.
         command: zlog rules show recipe-move-member
         if: {known: change.irreplaceable}
-      - do: Transfer leadership to another voter, because a leader cannot add itself again.
+      - repair: Transfer leadership to another voter, because a leader cannot add itself again.
         command: '@cluster transfer-leadership'
         run-on: '{change.member}, as root'
         warning: writes fail for a few seconds.
@@ -282,10 +294,10 @@ diagnoses:
           voter: '{change.voter}'
           non-voter: '{change.non-voter}'
         if: {known: change.leader, unknown: change.irreplaceable}
-      - do: If the move was a mistake, restore the old address instead.
+      - repair: If the move was a mistake, restore the old address instead.
         run-on: '{change.member}'
         if: {known: change.leader, unknown: change.irreplaceable}
-      - do: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
+      - repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
         warning: >-
           if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
@@ -302,9 +314,9 @@ diagnoses:
           non-voter: '{change.non-voter}'
         if: {unknown: change.leader}
       - recipe: recipe-agent
-    after-recovery:
-      - do: When you move a controller, add it again with its new address as soon as it has started.
+      - prevent: When you move a controller, add it again with its new address as soon as it has started.
         command: zlog rules show recipe-move-member
+        for: resolved
     confirm:
       - command: '@cluster list'
         expect: the old address in the ADDRESS column

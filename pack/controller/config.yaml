@@ -151,11 +151,11 @@ signatures:
       - The advertise address changed or is misspelled, in which case the error lists the original name.
       - The certificate belongs to another node, in which case the error lists that node's names.
     steps:
-      - do: If `ctrl.options.advertiseAddress` is wrong, set it to a name in the SANs and restart the controller.
-      - do: Otherwise, add the host to the certificate's SANs.
+      - repair: If `ctrl.options.advertiseAddress` is wrong, set it to a name in the SANs and restart the controller.
+      - repair: Otherwise, add the host to the certificate's SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the other SANs and the SPIFFE ID, or peers will reject the new certificate.
-      - do: If a member's address changed, add it to the cluster again.
+      - repair: If a member's address changed, add it to the cluster again.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -400,10 +400,12 @@ signatures:
     causes:
       - A custom recovery build was run, as shown by `version` and `revision` in the startup message.
     steps:
-      - do: Restart this controller.
-      - do: Reset each of the other controllers and add it back.
+      - repair: Restart this controller.
+      - repair: Reset each of the other controllers and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on those controllers will be lost. Do not start them with their old data.
+        risky: true # REVIEW
+        for: any
     references: ["https://github.com/openziti/ziti/issues/3849", "https://github.com/openziti/ziti/pull/3850"]
     samples:
       match:

@@ -18,56 +18,65 @@ signatures:
     meaning: The controller exits, unless the file is a backup to restore.
     resolved-meaning: The controller exited, unless the file was a backup to restore.
     causes:
-      - cause: Another process holds the file lock, and the one-second wait timed out.
+      - id: timeout
+        cause: Another process holds the file lock, and the one-second wait timed out.
         if: {text: [timeout]}
       - cause: The file is corrupt or is not a database.
         if: {text: [invalid database]}
-      - cause: The service user cannot write the file, often because the controller was once run as root.
+      - id: permission-denied
+        cause: The service user cannot write the file, often because the controller was once run as root.
         if: {text: [permission denied]}
-      - cause: The volume is full or read-only.
+      - id: no-space-left
+        cause: The volume is full or read-only.
         if: {text: [no space left on device, read-only file system]}
+      - {id: agent-error-performing, if: {text: [agent error performing]}}
+      - {id: agent-error-performing-2, if: {text: [agent error performing, error bootstrapping raft]}}
+      - {id: error-bootstrapping-raft, if: {text: [error bootstrapping raft]}}
     steps:
-      - do: Find the process that has the database open.
+      - check: Find the process that has the database open.
         command: sudo fuser -v {path|the database file}
         run-on: the controller's host
-        if: {text: [timeout]}
-      - do: Stop that process, and start the controller.
+        for: timeout
+      - repair: Stop that process, and start the controller.
         run-on: the controller's host
         warning: >-
           if it is another controller, it may be the one that serves the network. Do not delete the database. If it is a
           backup or another tool, let it finish.
-        if: {text: [timeout]}
-      - do: Make the service user the owner of the file and its directory, and start the controller.
+        for: timeout
+      - repair: Make the service user the owner of the file and its directory, and start the controller.
         run-on: the controller's host
-        if: {text: [permission denied], not-text: [agent error performing]}
-      - do: Free up space or make the volume writable, and start the controller.
+        for: [permission-denied, not agent-error-performing]
+      - repair: Free up space or make the volume writable, and start the controller.
         run-on: the controller's host
         warning: do not delete files in the data directory.
-        if: {text: [no space left on device, read-only file system]}
-      - do: Check that the path is correct and that the service user can write to the file.
+        for: no-space-left
+      - check: Check that the path is correct and that the service user can write to the file.
         command: sudo namei -l {path|the database file}
         run-on: the controller's host
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system]}
-      - do: If the file is corrupt and the cluster has other members, reset this controller and rejoin it.
+        for: not timeout or permission-denied or no-space-left
+      - repair: If the file is corrupt and the cluster has other members, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing, error bootstrapping raft]}
-      - do: If the file is corrupt and this is the cluster's only member, restore the latest backup.
+        for: not timeout or permission-denied or no-space-left or agent-error-performing-2
+        risky: true # REVIEW
+      - repair: If the file is corrupt and this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing, error bootstrapping raft]}
-      - do: >-
+        for: not timeout or permission-denied or no-space-left or agent-error-performing-2
+        risky: true # REVIEW
+      - repair: >-
           If the file is corrupt and this is a standalone controller, move the file aside and put the latest backup in
           its place.
         warning: all changes since the backup will be lost.
-        if: {not-text: [timeout, permission denied, no space left on device, read-only file system, agent error performing, error bootstrapping raft]}
-      - do: Repeat the restore with an intact copy that the service user can write. The controller's data is unchanged.
-        if: {text: [agent error performing]}
-      - do: If the `db:` file to migrate is corrupt, replace it with an intact copy.
+        for: not timeout or permission-denied or no-space-left or agent-error-performing-2
+      - repair: >-
+          Repeat the restore with an intact copy that the service user can write. The controller's data is unchanged.
+        for: agent-error-performing
+      - repair: If the `db:` file to migrate is corrupt, replace it with an intact copy.
         warning: to join an existing cluster, remove `db:` instead, or this controller will bootstrap a second cluster.
-        if: {text: [error bootstrapping raft], not-text: [timeout, permission denied, no space left on device, read-only file system]}
+        for: [error-bootstrapping-raft, not timeout or permission-denied or no-space-left]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -177,9 +186,9 @@ signatures:
         initialized.
       - The path points to a different location inside the container or service than in your shell.
     steps:
-      - do: To join an existing cluster, remove `db:`, which would bootstrap a second one.
-      - do: To migrate, use the original controller's database.
-      - do: To rebuild a cluster, restore the latest backup.
+      - repair: To join an existing cluster, remove `db:`, which would bootstrap a second one.
+      - repair: To migrate, use the original controller's database.
+      - repair: To rebuild a cluster, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
     references: ["https://github.com/openziti/ziti/issues/4104"]
@@ -227,10 +236,10 @@ diagnoses:
     cause: The data volume was not mounted yet, or the configured path has changed.
     resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
     remedy:
-      - do: Find the missing part of the path and locate any database files on the host.
+      - check: Find the missing part of the path and locate any database files on the host.
         command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
         run-on: '{node}'
-      - do: Mount the data volume or correct the configured path, then start the controller.
+      - repair: Mount the data volume or correct the configured path, then start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
         warning: >-
@@ -258,23 +267,26 @@ diagnoses:
     summary: '{node} cannot use its database because the file has corrupt pages.'
     cause: Typical causes are a disk error, a copy taken while the controller was running, or truncation on a full disk.
     remedy:
-      - do: Check the disk for errors before reusing it.
+      - investigate: Check the disk for errors before reusing it.
         command: sudo dmesg | grep -iE 'i/o error|bad sector'
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
-      - do: >-
+      - repair: >-
           If the cluster has other members, reset {node} and rejoin it. With only two voters, skip the removal, which
           needs a leader:
         warning: anything that exists only on {node} will be lost.
+        risky: true # REVIEW
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
-      - do: If this is the cluster's only member, restore the latest backup instead.
+        risky: true # REVIEW
+      - repair: If this is the cluster's only member, restore the latest backup instead.
         if: {unknown: node.other-voters}
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
         member: '{node}'
-      - do: If this is a standalone controller, replace its `db:` file with the latest backup instead.
+        risky: true # REVIEW
+      - repair: If this is a standalone controller, replace its `db:` file with the latest backup instead.
         if: {unknown: node.other-voters}
         command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller && @status ziti-controller'
         run-on: '{node}'
@@ -305,10 +317,10 @@ diagnoses:
     cause: It cannot start until that process releases the lock.
     resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
-      - do: List the processes that have the database open (`raft.db` in a cluster).
+      - check: List the processes that have the database open (`raft.db` in a cluster).
         command: sudo fuser -v {.database|the raft.db or db file}
         run-on: '{node}'
-      - do: Stop the one that is not the service's main process, and keep it from using this directory.
+      - repair: Stop the one that is not the service's main process, and keep it from using this directory.
         command: '@status ziti-controller'
         run-on: '{node}'
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.
@@ -341,30 +353,33 @@ diagnoses:
     cause: This happens when a controller is downgraded.
     resolved-summary: '{node} ran an older version that could not read the migrated schema. It has since started.'
     remedy:
-      - do: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
+      - repair: >-
+          Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: '@stop ziti-controller'
         run-on: '{node}'
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
-      - do: Reset {node} and add it back. It gets the data from {node.alike-voters}, and keeps the older version.
+      - repair: Reset {node} and add it back. It gets the data from {node.alike-voters}, and keeps the older version.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
         member: '{node}'
         if: {known: node.alike-voters}
-      - do: If you want the newer version instead, reinstall it on {node}, and then upgrade {node.alike-voters}.
+        risky: true # REVIEW
+        for: any
+      - repair: If you want the newer version instead, reinstall it on {node}, and then upgrade {node.alike-voters}.
         warning: the cluster is read-only from the start of {node} until every member runs the same version.
         if: {known: node.alike-voters}
-      - do: Reinstall the newer version, which preserves all data.
+      - repair: Reinstall the newer version, which preserves all data.
         run-on: '{node}'
         warning: a cluster is read-only while its members run different versions.
         if: {unknown: node.alike-voters}
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
         if: {unknown: node.alike-voters}
-      - do: >-
+      - repair: >-
           If you must keep the older version and the other members run it with a leader, reset this member and rejoin
           it.
         command: zlog rules show recipe-rejoin-node
@@ -372,7 +387,9 @@ diagnoses:
         impact: reset
         member: '{node}'
         if: {unknown: node.alike-voters}
-      - do: >-
+        risky: true # REVIEW
+        for: any
+      - repair: >-
           If you must keep the older version and have no such members, restore the backup created by the upgrade. For a
           standalone controller, follow `zlog rules show db-version-unsupported` instead.
         command: zlog rules show recipe-restore-alone
@@ -381,6 +398,8 @@ diagnoses:
         impact: reset
         member: '{node}'
         if: {unknown: node.alike-voters}
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database

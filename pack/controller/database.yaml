@@ -20,14 +20,16 @@ signatures:
       - The controller is shutting down.
       - A snapshot restore failed, in which case this message repeats after `failed to restore snapshot`.
     steps:
-      - do: If the process exits within seconds, make sure that it restarts automatically.
-      - do: If the messages continue, restart the controller.
+      - repair: If the process exits within seconds, make sure that it restarts automatically.
+      - repair: If the messages continue, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
-      - do: >-
+      - repair: >-
           If a cluster member logged `failed to restore snapshot`, or a restart does not help it, reset it and rejoin
           it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -55,14 +57,17 @@ signatures:
       - The file was copied or restored while the controller was running.
       - The path points to the wrong file, as shown by its size and `file <path>`.
     steps:
-      - do: Preserve the file.
-      - do: If the file belongs to one of several cluster members, reset that member and rejoin it.
+      - repair: Preserve the file.
+      - repair: If the file belongs to one of several cluster members, reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
-      - do: If this is the cluster's only member, restore the latest backup.
+        risky: true # REVIEW
+        for: any
+      - repair: If this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
-      - do: If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
+      - repair: >-
+          If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
         warning: all changes since the backup will be lost.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
@@ -97,16 +102,21 @@ signatures:
       - The storage is failing, in which case `dmesg` shows I/O errors and other files are affected.
       - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.
     steps:
-      - do: Stop restarting the controller, and preserve its files.
-      - do: If the cluster has other members, reset this controller and rejoin it.
+      - repair: Stop restarting the controller, and preserve its files.
+      - repair: If the cluster has other members, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-      - do: If this is the cluster's only member, restore the latest backup.
+        risky: true # REVIEW
+        for: any
+      - repair: If this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
-      - do: If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
+        risky: true # REVIEW
+        for: any
+      - repair: >-
+          If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
         warning: all changes since the backup will be lost.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
@@ -170,20 +180,20 @@ signatures:
       - cause: Two different versions take turns using the same volume.
         check: '`version` changes between `starting ziti-controller` messages.'
     steps:
-      - do: Stop the service so that it creates no more database copies.
+      - repair: Stop the service so that it creates no more database copies.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
-      - do: Reinstall the newer version. This preserves all data.
+      - repair: Reinstall the newer version. This preserves all data.
         run-on: the controller's host
-      - do: Start the controller, which completes the fix.
+      - repair: Start the controller, which completes the fix.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: If you must downgrade permanently instead, stop the controller and back up the database directory.
+      - repair: If you must downgrade permanently instead, stop the controller and back up the database directory.
         command: sudo cp -aH {.dir|the directory} {.safe-dir|a directory on another disk}/
         run-on: each controller's host
-      - do: >-
+      - repair: >-
           If you are downgrading a standalone controller, restore the backup created by the upgrade, whose timestamp
           matches `Migrated edge datastore from`. Then start the older version.
         command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}
@@ -191,15 +201,18 @@ signatures:
         warning: >-
           this overwrites the current database, so confirm that the previous step's backup exists. All changes since
           the upgrade will be lost, and revoked access will return.
-      - do: >-
+      - repair: >-
           If you are downgrading a cluster, stop all members and rebuild it on the older version from the pre-upgrade
           backup:
         warning: >-
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.
       - recipe: recipe-restore-alone
-      - do: Once the controller is running on the version you chose, delete the copies created by the failed startups.
+      - repair: >-
+          Once the controller is running on the version you chose, delete the copies created by the failed startups.
         warning: do not delete any earlier copies. You need them to roll back.
+        risky: true # REVIEW
+        for: any
     see-also: >-
       In 2.0 and later, `ziti ops db get-db-version FILE` prints a file's schema version. Run it on a copy, because it
       opens the file for writing.
@@ -298,10 +311,10 @@ signatures:
       - cause: A bug in an earlier version left inconsistent data.
         check: list all findings with `ziti fabric db check-integrity-status`.
     steps:
-      - do: Review the findings. Those ending in `true` are already fixed.
+      - check: Review the findings. Those ending in `true` are already fixed.
         command: ziti fabric db check-integrity-status
-      - do: Leave the data unchanged unless it causes a problem.
-      - do: If it does cause a problem, run the check in fix mode during a quiet period.
+      - repair: Leave the data unchanged unless it causes a problem.
+      - check: If it does cause a problem, run the check in fix mode during a quiet period.
         command: ziti fabric db start-check-integrity -f
         warning: >-
           fix mode copies the database, then deletes dangling references and blocks all writes while it runs. It

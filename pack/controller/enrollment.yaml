@@ -16,12 +16,12 @@ signatures:
       - cause: The CA was deleted, or the device is contacting the wrong network.
         check: run `ziti edge list cas`.
     steps:
-      - do: Confirm that the device is using the right network, and list its CAs.
+      - check: Confirm that the device is using the right network, and list its CAs.
         command: ziti edge list cas
-      - do: If the network is correct, register the CA.
+      - repair: If the network is correct, register the CA.
         command: ziti edge create ca {.name|a name for the CA} {.certfile|the certificate file} --autoca --auth
         warning: anyone holding a certificate from this CA can then create an identity.
-      - do: Verify the CA, which is required before it can enroll devices.
+      - confirm: Verify the CA, which is required before it can enroll devices.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
     see-also: >-
       The client receives `ENROLLMENT_NO_VALID_CAS`. The controller does not log expired, used or unknown one-time
@@ -43,13 +43,14 @@ signatures:
       - cause: The enroll command was run without a certificate or key.
         check: only one device is affected.
     steps:
-      - do: Check that the address the device uses presents the controller's own certificate.
+      - check: Check that the address the device uses presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the device
-      - do: If it does, pass the certificate and key to the enroll command.
+      - repair: If it does, pass the certificate and key to the enroll command.
         command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the name of the token file}.json'
         run-on: the device
-      - do: If it presents a proxy's certificate, switch the proxy to TLS passthrough, which briefly drops connections.
+      - repair: >-
+          If it presents a proxy's certificate, switch the proxy to TLS passthrough, which briefly drops connections.
         run-on: the proxy
     see-also: The client receives `CERT_FAILED_VALIDATION`.
 
@@ -69,14 +70,14 @@ signatures:
       - cause: In 1.6.17 and earlier, 1.7 and 2.0.0, `ziti edge update ca` adds an empty claim to a CA that had none.
         check: '`externalIdClaim` has an empty `location`, and every new device of this CA fails.'
     steps:
-      - do: Compare the CA's `externalIdClaim` with the certificate.
+      - check: Compare the CA's `externalIdClaim` with the certificate.
         command: ziti edge list cas -j; openssl x509 -in cert.pem -noout -text
-      - do: >-
+      - repair: >-
           If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
           later.
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
-      - do: If the claim is correct, reissue the certificate with the required field.
-      - do: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
+      - repair: If the claim is correct, reissue the certificate with the required field.
+      - repair: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
         warning: >-
           first set `--external-id` on every identity of this CA to its new claim value, or its device will be locked
@@ -103,9 +104,9 @@ signatures:
       - cause: The same certificate was copied to several devices.
         check: the identity belongs to a different device.
     steps:
-      - do: Find the identity that uses the certificate.
+      - check: Find the identity that uses the certificate.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'
-      - do: If the identity is this device's, use it. Otherwise, issue a separate certificate for each device.
+      - repair: If the identity is this device's, use it. Otherwise, issue a separate certificate for each device.
     see-also: The client receives `CERT_IN_USE`.
 
   - id: enroll-identity-not-created
@@ -122,31 +123,33 @@ signatures:
     capture: [fingerprint, externalId, requestedName, determinedName, identityId]
     meaning: The certificate or token was accepted, but the new identity could not be saved.
     causes:
-      - cause: Another identity has the same name or external ID.
+      - id: duplicate-value
+        cause: Another identity has the same name or external ID.
         if: {text: [duplicate value, must be unique]}
       - cause: The cluster has no leader or is read-only.
         check: other writes also fail.
         if: {not-text: [duplicate value, must be unique, could not read identity]}
-      - cause: The database is closed or corrupt.
+      - id: could-not-read
+        cause: The database is closed or corrupt.
         if: {text: [could not read identity]}
     steps:
-      - do: Read the `error` field and check that the cluster has a leader.
-        if: {not-text: [duplicate value, must be unique, could not read identity]}
-      - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - check: Read the `error` field and check that the cluster has a leader.
+        for: not duplicate-value or could-not-read
+      - check: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        if: {text: [could not read identity]}
-      - do: Find the identity with the conflicting name or external ID.
+        for: could-not-read
+      - check: Find the identity with the conflicting name or external ID.
         command: ziti edge list identities 'name="{.name}" or externalId="{.externalId|the external ID}"'
-        if: {text: [duplicate value, must be unique]}
-      - do: If it is the same device or user, create a one-day enrollment token for that identity.
+        for: duplicate-value
+      - repair: If it is the same device or user, create a one-day enrollment token for that identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
-        if: {text: [duplicate value, must be unique]}
-      - do: If it is unrelated, rename it and retry. A duplicate external ID needs a new certificate instead.
+        for: duplicate-value
+      - repair: If it is unrelated, rename it and retry. A duplicate external ID needs a new certificate instead.
         command: ziti edge update identity {.old|the identity name} -n {.newname|a new name}
         warning: >-
           renaming breaks dials that address the identity by name. Do not delete it instead, which also deletes its
           authenticators and access.
-        if: {text: [duplicate value, must be unique]}
+        for: duplicate-value
 
   - id: enroll-token-refused
     aliases: [enroll-token-failed, api-token-refused]
@@ -170,15 +173,15 @@ signatures:
       - cause: The token is missing a claim that the signer requires.
         check: in 2.0.0 to 2.0.2, this includes the attribute claim (openziti/ziti#4063).
     steps:
-      - do: Read the preceding log messages. If they give no reason, check the token's `exp`, `kid` and claims.
-      - do: Compare those values with the signer. If the token has expired, log in to the provider again.
+      - investigate: Read the preceding log messages. If they give no reason, check the token's `exp`, `kid` and claims.
+      - check: Compare those values with the signer. If the token has expired, log in to the provider again.
         command: ziti edge list ext-jwt-signers -j
-      - do: Correct the signer using the options in `--help`.
+      - repair: Correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           updating a signer affects all its users and clears its tags and cached keys. If the provider is unreachable,
           they are locked out until it recovers.
-      - do: If some tokens omit the signer's attribute claim, upgrade to 2.0.3.
+      - prevent: If some tokens omit the signer's attribute claim, upgrade to 2.0.3.
         versions: '>=2.0.0 <2.0.3'
     see-also: >-
       The client receives `INVALID_ENROLLMENT_TOKEN`, and `seenIssuers` is always empty. The attribute claim bug,
@@ -203,22 +206,24 @@ signatures:
           The request selects the signer with a `ziti-token-issuer-id` header, in which case the name claim is never
           read.
         check: only custom clients send this header.
+      - {id: name-claim-value, if: {text: [name claim value was empty]}}
+      - {id: identity-id-claim, if: {text: [identity id claim value was empty]}}
     steps:
-      - do: Compare a token with the signer's `enrollNameClaimsSelector` and `claimsProperty`.
+      - check: Compare a token with the signer's `enrollNameClaimsSelector` and `claimsProperty`.
         command: ziti edge list ext-jwt-signers -j
-      - do: Select a different name claim. If the client sends `ziti-token-issuer-id`, remove that header instead.
+      - repair: Select a different name claim. If the client sends `ziti-token-issuer-id`, remove that header instead.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-name-claims-selector {.claim}
         versions: '>=1.8'
-        if: {text: [name claim value was empty]}
         warning: in 2.x, the update clears the signer's tags.
-      - do: >-
+        for: name-claim-value
+      - repair: >-
           Configure the provider to populate the ID claim. Use this command to select a different claim only if the
           signer has no users yet.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
         warning: >-
           this claim is also used for authentication. All users of the provider are locked out until their identities
           have the new external IDs. In 2.x, the update clears the signer's tags.
-        if: {text: [identity id claim value was empty]}
+        for: identity-id-claim
     see-also: The client receives `INVALID_ENROLLMENT_TOKEN`.
 
   - id: enroll-token-not-enabled
@@ -239,10 +244,10 @@ signatures:
       - cause: Enrollment is disabled on the signer, which is the default.
         check: look at `enrollToCertEnabled` and `enrollToTokenEnabled` in `ziti edge list ext-jwt-signers -j`.
     steps:
-      - do: Confirm who the user is and whether they should have an identity.
-      - do: If they should, create the identity manually.
+      - check: Confirm who the user is and whether they should have an identity.
+      - repair: If they should, create the identity manually.
         command: ziti edge create identity {.name|a name for the identity} --external-id {.externalId|the external ID} -a {.attributes}
-      - do: >-
+      - repair: >-
           If all of the provider's users may enroll, enable it on the signer. Use `--enroll-to-token` for clients that
           do not store a certificate.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-to-cert
@@ -270,29 +275,37 @@ signatures:
           signer.
         check: run `ziti edge list auth-policies 'id="ID"'`.
         if: {text: [does not allow]}
-      - cause: The auth policy is missing, or the database could not be read.
+      - id: could-not-read
+        cause: The auth policy is missing, or the database could not be read.
         if: {text: [could not read auth policy]}
+      - {id: does-not-allow, if: {text: [does not allow ext-jwt]}}
+      - {id: does-not-allow-cert, if: {text: [does not allow cert, limited to]}}
+      - {id: limited, if: {text: [limited to]}}
     steps:
-      - do: Review the auth policy shown in the error.
+      - check: Review the auth policy shown in the error.
         command: ziti edge list auth-policies 'id="{.policyid|the policy ID}"'
-      - do: Assign the signer a suitable enrollment auth policy.
+      - repair: Assign the signer a suitable enrollment auth policy.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-auth-policy {.policy}
         versions: '>=1.8'
         warning: this policy applies to every identity that enrolls afterward. The signer's tags are cleared.
-      - do: To keep the current policy instead, allow certificates in it.
+        risky: true # REVIEW
+      - repair: To keep the current policy instead, allow certificates in it.
         command: ziti edge update auth-policy {.policy} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy, and clears its tags.
-        if: {not-text: [does not allow ext-jwt, could not read auth policy]}
-      - do: To keep the current policy instead, allow external JWTs in it.
+        for: not could-not-read or does-not-allow
+        risky: true # REVIEW
+      - repair: To keep the current policy instead, allow external JWTs in it.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed
         warning: >-
           this allows external JWTs for every identity with the policy, from any signer unless it lists some. It also
           clears its tags.
-        if: {not-text: [does not allow cert, limited to, could not read auth policy]}
-      - do: Add the signer to the policy's allowed signers.
+        for: not could-not-read or does-not-allow-cert
+        risky: true # REVIEW
+      - repair: Add the signer to the policy's allowed signers.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed-signers {.oldid|the old ID} --primary-ext-jwt-allowed-signers {.newid|the new ID}
         warning: this replaces the list and clears the policy's tags. Include every signer, or its users are locked out.
-        if: {text: [limited to]}
+        for: limited
+        risky: true # REVIEW
 
   - id: enroll-token-already-enrolled
     title: 'External JWT enrollment failed: identity already exists'
@@ -309,9 +322,9 @@ signatures:
       - cause: The user is setting up a second device or has reinstalled the client.
         check: run `ziti edge list identities 'externalId="ID"'`.
     steps:
-      - do: Log in with the existing identity instead of enrolling.
+      - repair: Log in with the existing identity instead of enrolling.
         run-on: the device
-      - do: If a second device needs its own certificate, create an enrollment token for the same identity.
+      - repair: If a second device needs its own certificate, create an enrollment token for the same identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
     see-also: The client receives `ENROLLMENT_IDENTITY_ALREADY_ENROLLED`.
 
@@ -330,9 +343,9 @@ signatures:
       - cause: The user has no groups at the provider, or the provider omits them from tokens.
         check: decode a token and inspect the claim named in `selector`.
     steps:
-      - do: List recent identities that have no role attributes.
+      - check: List recent identities that have no role attributes.
         command: ziti edge list identities 'isEmpty(roleAttributes) sort by createdAt desc limit 10'
-      - do: Configure the provider to send groups, or set the attributes manually.
+      - repair: Configure the provider to send groups, or set the attributes manually.
         command: ziti edge update identity {.name|the identity name} -a {.attributes}
         warning: >-
           this replaces the whole attribute list. Include any existing attributes, or the identity will lose access.
@@ -354,10 +367,10 @@ signatures:
       - cause: The signing certificate or key is faulty.
         check: every enrollment fails. Read `error` and review `edge.enrollment.signingCert`.
     steps:
-      - do: Check the signing certificate's validity and whether all enrollments fail.
+      - check: Check the signing certificate's validity and whether all enrollments fail.
         command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If they all fail, restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the
           controller.
         command: '@restart ziti-controller'
@@ -382,17 +395,17 @@ signatures:
       - cause: No server certificate has the `edge.api.address` host in its SANs.
         check: '`could not find a server certificate for the edge.api.address host` appears nearby.'
     steps:
-      - do: Check that the server certificate's SANs include the host in `edge.api.address`.
+      - check: Check that the server certificate's SANs include the host in `edge.api.address`.
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
         run-on: the controller's host
-      - do: If `edge.api.address` is wrong, correct it and the matching `web` bind point's `address`, then restart.
+      - repair: If `edge.api.address` is wrong, correct it and the matching `web` bind point's `address`, then restart.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           the controller will not start if the two differ. The restart pauses authentication and new connections, so
           restart cluster members one at a time.
         impact: stop
-      - do: If the address is correct, reissue the client API's server certificate with that host added to its SANs.
+      - repair: If the address is correct, reissue the client API's server certificate with that host added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.
     see-also: One-time tokens are also affected, so `ziti edge create identity` and `create enrollment ott` fail.
@@ -412,8 +425,8 @@ signatures:
       - cause: The database rejected the write.
         check: read the `error` field.
     steps:
-      - do: Resolve the problem reported in the `error` field.
-      - do: Confirm that you can access the router's host, then retry.
+      - repair: Resolve the problem reported in the `error` field.
+      - check: Confirm that you can access the router's host, then retry.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
         warning: >-
           this invalidates the router's current certificate. The controller rejects its next connection until it

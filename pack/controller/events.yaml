@@ -235,8 +235,7 @@ signatures:
     causes:
       - cause: The broker is down, or its address is wrong.
         check: read the end of the error.
-        stage: connect
-        if: {not-text: [service bus]}
+        if: {not-text: [service bus], state: connect-fails}
       - cause: The Service Bus `connectionString`, `topic` or `queue` is invalid.
         if: {text: [service bus]}
       - cause: The broker credentials are wrong.
@@ -245,15 +244,16 @@ signatures:
         check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
         if: {text: [error declaring queue]}
         confirmed-by: [PRECONDITION_FAILED]
+      - {id: unable-dial-amqp, if: {text: [unable to dial amqp server]}}
     steps:
-      - do: Start the broker, or correct its address, credentials or queue settings and restart the controller.
-        always: true
+      - repair: Start the broker, or correct its address, credentials or queue settings and restart the controller.
         run-on: at the broker or in the `events` configuration
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-      - do: Restrict access to the log, which shows the broker password on every connection, then rotate it.
+        for: any
+      - repair: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
-        if: {text: [unable to dial amqp server]}
+        for: unable-dial-amqp
     see-also: On recovery, the controller logs `connected to` and the broker. The network is unaffected.
 
   - id: event-not-written
@@ -274,16 +274,17 @@ signatures:
       - cause: The disk is full, often with old event files, which are kept indefinitely unless `maxbackups` is set.
         check: run `ls -lh` on the directory configured under `events`.
         confirmed-by: [no space left on device]
-      - cause: The handler's buffer is full because the broker is unreachable or slow (see `event-queue-full`).
+      - id: queue-full
+        cause: The handler's buffer is full because the broker is unreachable or slow (see `event-queue-full`).
         if: {text: [queue full]}
       - cause: The controller could not format the event, which is an OpenZiti bug.
         if: {text: [failed to output event of type]}
     steps:
-      - do: Check the free space in the event directory.
+      - check: Check the free space in the event directory.
         command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
         run-on: the controller's host, in the directory set in `events`
-        if: {not-text: [queue full]}
-      - do: Make the event file writable, free up space and set `maxbackups`. Otherwise, check the broker.
+        for: not queue-full
+      - repair: Make the event file writable, free up space and set `maxbackups`. Otherwise, check the broker.
         run-on: in the `events` configuration
         warning: archive old event files before deleting them. They may be your only usage records.
     see-also: The network is unaffected.

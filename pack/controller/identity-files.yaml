@@ -217,18 +217,20 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because it could not read {lost.path|a certificate or key file}.'
     cause: The path is set in the controller's configuration file.
+    causes:
+      - {id: permission-denied, if: {text: [permission denied]}}
     remedy:
-      - do: Correct the path, or restore the file from a backup.
+      - repair: Correct the path, or restore the file from a backup.
         run-on: '{node}'
-        if: {not-text: [permission denied]}
-      - do: Give the service user read access to the file and its directories.
+        for: not permission-denied
+      - repair: Give the service user read access to the file and its directories.
         run-on: '{node}'
         warning: do not make a private key world-readable.
-        if: {text: [permission denied]}
-      - do: If a server or client certificate is lost, reissue it.
+        for: permission-denied
+      - repair: If a server or client certificate is lost, reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [permission denied]}
+        for: not permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -255,10 +257,10 @@ diagnoses:
     cause: The file is corrupt or encrypted, or its PEM header does not match its contents.
     resolved-summary: '{node} did not start because a configured key was invalid ({bad.error}). It has since started.'
     remedy:
-      - do: Check that OpenSSL can read the key without a password.
+      - check: Check that OpenSSL can read the key without a password.
         command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file of the section in the error}"'
         run-on: '{node}'
-      - do: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
+      - repair: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
         run-on: '{node}'
         warning: keep the current file. Do not generate a new key; it would not match the certificate.
       - recipe: recipe-start
@@ -288,13 +290,13 @@ diagnoses:
     resolved-summary: >-
       {node} could not use its identity for TLS, because its key and certificate did not match. It has since started.
     remedy:
-      - do: Compare the public key hashes to find the key that matches the certificate.
+      - check: Compare the public key hashes to find the key that matches the certificate.
         command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
         run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
-      - do: Configure the matching key and certificate.
+      - repair: Configure the matching key and certificate.
         run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
         warning: back up both files first. A lost private key cannot be recovered.
-      - do: If no matching pair exists, reissue the certificate with this procedure.
+      - repair: If no matching pair exists, reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
       - recipe: recipe-start

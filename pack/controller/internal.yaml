@@ -45,11 +45,12 @@ signatures:
     causes:
       - cause: This is an OpenZiti bug.
         check: read the panic value in the message or its `error` field.
+      - {id: panic-during-command, if: {text: [panic during command processing]}}
     steps:
-      - do: Check whether the requested change was applied, and retry it if not.
-        if: {text: [panic during command processing]}
-      - do: Save the log message, including any `backtrace`.
-      - do: Upgrade the controller. If it already runs the latest version, report the bug with that message.
+      - check: Check whether the requested change was applied, and retry it if not.
+        for: panic-during-command
+      - repair: Save the log message, including any `backtrace`.
+      - prevent: Upgrade the controller. If it already runs the latest version, report the bug with that message.
         run-on: the controller's host
         warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first
@@ -262,13 +263,13 @@ signatures:
       An OpenZiti bug caused a panic or a fatal error. The process exits, unless the panic occurred in an API request or
       a worker that recovers from it.
     steps:
-      - do: Check whether the process is still running. For a router, replace `controller` with `router`.
+      - check: Check whether the process is still running. For a router, replace `controller` with `router`.
         command: '@status ziti-controller'
         run-on: the affected host
-      - do: If it exited, start it.
+      - repair: If it exited, start it.
         command: '@start ziti-controller'
         run-on: the affected host
-      - do: Report the message to OpenZiti with the version and any stack trace that follows it.
+      - prevent: Report the message to OpenZiti with the version and any stack trace that follows it.
     samples:
       match:
         - '{"level":"panic","msg":"initialized marked complete more than once","time":"2026-11-22T19:35:05.123Z"}'
@@ -293,7 +294,8 @@ signatures:
       The operation in the message failed or continued without the record. A single message is expected if the record
       was just deleted, or during a shutdown or snapshot restore.
     steps:
-      - do: If the message recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - check: >-
+          If the message recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     samples:
       match:
@@ -310,12 +312,14 @@ signatures:
       The restored database keeps the Raft index of its source, if it had one. After the restart that follows, this
       member can skip or replay changes.
     steps:
-      - do: Resolve the problem in the `error` field, such as a full disk.
+      - repair: Resolve the problem in the `error` field, such as a full disk.
         run-on: the controller's host
-      - do: If this member's data differs from that of the other members, reset it and rejoin it.
+      - repair: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"error":"database not open","level":"error","msg":"failed to set index after restore","time":"2026-11-22T19:35:05.123Z"}'
@@ -329,9 +333,9 @@ signatures:
       - failed to close backup database file %s # controller/network/network.go, older releases
     meaning: The backup in the message may be incomplete.
     steps:
-      - do: Resolve the problem in the `error` field, such as a full disk.
+      - repair: Resolve the problem in the `error` field, such as a full disk.
         run-on: the controller's host
-      - do: Back up the database again.
+      - repair: Back up the database again.
         command: '@controller snapshot-db'
         run-on: the controller's host, as root
     samples:
@@ -349,7 +353,7 @@ signatures:
       - failed to update sdk/env info on identity [%s] auth # controller/internal/routes/authenticate_router.go, older releases
     meaning: Authentication continued, but the identity's recorded SDK version or OS may be outdated.
     steps:
-      - do: If the message recurs, read the `error` field. Upgrade a client whose info cannot be decoded.
+      - check: If the message recurs, read the `error` field. Upgrade a client whose info cannot be decoded.
     samples:
       match:
         - '{"error":"1 error(s) decoding","level":"error","msg":"error processing sdk info","time":"2026-11-22T19:35:05.123Z"}'
@@ -366,7 +370,7 @@ signatures:
       - unexpected error transmitting link fault # router/handler_link/close.go, older releases
     meaning: The channel between a router and a controller was closed or congested, which is expected when either stops.
     steps:
-      - do: If the message recurs, check that the router stays connected.
+      - check: If the message recurs, check that the router stays connected.
         command: ziti fabric list routers 'true limit none'
     samples:
       match:
@@ -388,7 +392,7 @@ signatures:
       The router had disconnected or been deleted, or the link had been removed or changed state. This is expected while
       routers restart or re-enroll.
     steps:
-      - do: If the message recurs, check that the router stays connected.
+      - check: If the message recurs, check that the router stays connected.
         command: ziti fabric list routers 'true limit none'
     samples:
       match:
@@ -404,7 +408,7 @@ signatures:
       - could not parse peer api addresses header # controller/raft/mesh/mesh.go, from 0.34.2
     meaning: The peer connection stays open, but this controller does not learn the addresses of the peer's APIs.
     steps:
-      - do: Compare the controllers' versions. If they match, report the message to OpenZiti.
+      - check: Compare the controllers' versions. If they match, report the message to OpenZiti.
         command: ziti version
         run-on: each controller's host
     samples:
@@ -420,7 +424,7 @@ signatures:
       - failed to parse address # controller/raft/mesh/mesh.go
     meaning: The value in `address` is not of the form `tls:host:port`, so the controller did not contact that peer.
     steps:
-      - do: Correct the address in the `ziti agent cluster add` command or the configured member list, and retry.
+      - repair: Correct the address in the `ziti agent cluster add` command or the configured member list, and retry.
     samples:
       match:
         - '{"address":"ctrl2:6262","level":"error","msg":"failed to parse address","time":"2026-11-22T19:35:05.123Z"}'

@@ -76,19 +76,20 @@ signatures:
       - cause: An identity provider is not responding to a JWKS fetch, which has no timeout before 1.6.20 and 2.0.3.
         check: only authenticate, login or enroll URLs time out.
     steps:
-      - do: Check the host's load and disk.
+      - check: Check the host's load and disk.
         command: uptime; vmstat 1 5; df -h
         run-on: the controller's host
-      - do: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
+      - repair: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: If only authentication fails, test the identity provider's JWKS endpoint.
+        risky: true # REVIEW
+      - check: If only authentication fails, test the identity provider's JWKS endpoint.
         command: '@curl -v {.jwksendpoint|the JWKS endpoint}'
         run-on: the controller's host
-      - do: Capture a stack dump for a bug report.
+      - repair: Capture a stack dump for a bug report.
         command: '@agent stack --app-type controller > /var/tmp/stack.txt'
         run-on: the controller's host
-      - do: Stop scripts that request very large lists, or add CPUs to the host.
+      - repair: Stop scripts that request very large lists, or add CPUs to the host.
     see-also: The client receives the code `TIMEOUT`, but the controller may still complete the request.
     samples:
       match:
@@ -226,22 +227,22 @@ diagnoses:
     summary: '{node} rejected data model updates because its queue was full, and logged {rejected.count} such errors.'
     cause: Clients are writing faster than Raft can commit, because of a bulk job or a slow disk or quorum.
     remedy:
-      - do: Check the disk latency, and reduce the clients' write rate.
+      - check: Check the disk latency, and reduce the clients' write rate.
         command: iostat -x 5 3
         run-on: the leader
-      - do: >-
+      - repair: >-
           If the load is legitimate, raise `commandRateLimiter.maxQueued` and, in a cluster,
           `commandHandler.maxQueueSize`. A cluster on 1.6 from 1.6.15 uses `cluster.rateLimiter.maxSize` instead of the
           first.
         versions: <2.0
         run-on: each controller's host
-      - do: >-
+      - repair: >-
           If the load is legitimate, raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
           `command.rateLimiter.maxQueued` on a standalone controller.
         versions: '>=2.0'
         run-on: each controller's host
       - recipe: recipe-restart-each
-        do: Restart the controllers one at a time to apply the change.
+        repair: Restart the controllers one at a time to apply the change.
     confirm:
       - command: '@cluster list'
         expect: a stable leader, which confirms that load is filling the queue

@@ -30,24 +30,25 @@ signatures:
         check: run `openssl storeutl -noout -text -certs FILE | grep -E "Subject:|CA:"`.
         if: {text: [not a CA]}
     steps:
-      - do: Check each CA file for a private key. An extra certificate can stay.
+      - check: Check each CA file for a private key. An extra certificate can stay.
         command: grep -c "PRIVATE KEY" {.file}
         run-on: the controller's host
         warning: >-
           if the rejected block is the signing certificate, replace it with a CA certificate. Nothing signed by a non-CA
           certificate will be trusted.
-      - do: If a key was logged, remove it from the CA file immediately and review who can read the log.
+      - repair: If a key was logged, remove it from the CA file immediately and review who can read the log.
         run-on: the controller's host
         warning: >-
           if the configuration refers to that key, move it to a separate file. The controller will not start without
           it.
-      - do: If it was a server or client key, issue a new key and certificate from the same CA.
+      - repair: If it was a server or client key, issue a new key and certificate from the same CA.
         warning: keep the SANs and the SPIFFE ID, or peers and clients will reject the controller.
-      - do: If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
+      - repair: >-
+          If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
         warning: >-
           rotation requires new certificates for all routers and clients. Keep trusting the old CA until they have all
           migrated, or they will be locked out.
-      - do: Purge the messages from the log and from every log collector.
+      - repair: Purge the messages from the log and from every log collector.
 
   - id: delayed-cleanup-repeats
     title: Controller is stuck in a background cleanup loop
@@ -73,15 +74,15 @@ signatures:
       - cause: The database is corrupt.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Check whether the disk is full or read-only.
+      - check: Check whether the disk is full or read-only.
         command: df -h {.dir|the directory}; findmnt -T {.database|the database file}
         run-on: the controller's host
-      - do: Make the database writable, then restart the controller.
+      - repair: Make the database writable, then restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds, but existing connections stay up.
         impact: stop
-      - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - check: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     see-also: Other writes fail at about the same time.
 
@@ -108,7 +109,7 @@ signatures:
       - cause: The database is corrupt.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - check: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     samples:
       match:
@@ -133,14 +134,14 @@ signatures:
       - cause: The queue is full or disabled for writes.
         check: read the `error` field.
     steps:
-      - do: Read the `error` field, and compare the size of `body` with the queue's limit.
-      - do: Raise the limit or fix the queue on the broker.
-      - do: If the messages continue, restart the controller to discard the stuck event.
+      - check: Read the `error` field, and compare the size of `body` with the queue's limit.
+      - prevent: Raise the limit or fix the queue on the broker.
+      - repair: If the messages continue, restart the controller to discard the stuck event.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: all queued events are lost too, and authentication to this controller fails for a few seconds.
         impact: stop
-      - do: If the problem recurs, remove this event type from the handler's subscriptions.
+      - repair: If the problem recurs, remove this event type from the handler's subscriptions.
         run-on: in the `events` configuration
     see-also: >-
       Later events log `failed to output event` with `queue full`. The AMQP equivalent is `error sending message to
@@ -177,15 +178,16 @@ signatures:
         confirmed-by: [too many open files, no space left on device]
       - cause: A watched file is missing or unreadable.
         check: read the `error` field.
+      - {id: too-many-open, if: {text: [too many open files, no space left on device]}}
     steps:
-      - do: Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`, which the next startup needs.
+      - prevent: Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`, which the next startup needs.
         run-on: the affected host
-        if: {text: [too many open files, no space left on device]}
-      - do: Check the certificate's expiration date.
+        for: too-many-open
+      - check: Check the certificate's expiration date.
         command: openssl x509 -noout -enddate -in {.cert|the certificate}
         run-on: the affected host
-        if: {not-text: [too many open files, no space left on device]}
-      - do: >-
+        for: not too-many-open
+      - repair: >-
           Restart the process after each renewal, before the old certificate expires. For a router, replace
           `controller` with `router`.
         command: '@restart ziti-controller'
@@ -221,12 +223,12 @@ signatures:
       - cause: The database had an undetected inconsistency before the upgrade.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
+      - check: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
         command: sudo ls -l {.datadir|the directory of the database}
         run-on: the controller's host
-      - do: Run a read-only integrity check.
+      - check: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - do: If it finds errors, repair them with `-f`, which backs up the database first.
+      - repair: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
         run-on: each cluster member in turn
         warning: >-
@@ -256,9 +258,9 @@ signatures:
       - cause: An earlier version or a database repair left inconsistent data.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
+      - check: Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - do: If it finds errors, repair them with `-f`, which backs up the database first.
+      - repair: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
         run-on: each cluster member in turn
         warning: >-
@@ -286,7 +288,7 @@ signatures:
         check: run `ls /proc/PID/fd | wc -l`.
         confirmed-by: [too many open files]
     steps:
-      - do: Restart the process during a quiet period. For a router, replace `controller` with `router`.
+      - repair: Restart the process during a quiet period. For a router, replace `controller` with `router`.
         command: '@restart ziti-controller'
         run-on: the affected host
         warning: restarting a router drops all connections through it.
@@ -323,21 +325,21 @@ signatures:
       - cause: The configuration file is missing or invalid, as the `error` field shows.
         if: {text: [could not read configuration file]}
     steps:
-      - do: If the controller is standalone, stop the service.
+      - repair: If the controller is standalone, stop the service.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: >-
           do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
           instead.
         impact: stop
-      - do: If it is standalone, correct any configuration error and run the init command without prompts.
+      - repair: If it is standalone, correct any configuration error and run the init command without prompts.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.user|the username} {.password}
         run-on: the controller's host
         warning: keep the final `chown`. Without it, root owns the database and the service cannot start.
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If this is the first member of a new cluster, initialize it while it is running instead. The administrator
           replicates to the other members.
         command: '@cluster init {.user|the username} {.password} {.name}'
@@ -371,14 +373,14 @@ signatures:
         check: run `ss -ltnp`.
       - cause: The address does not resolve to this host.
         check: run `getent hosts ADDRESS`.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The `--home` directory was created with different addresses or by another version.
         check: list the directory's contents.
     steps:
-      - do: Check whether an earlier quickstart is using the ports.
+      - check: Check whether an earlier quickstart is using the ports.
         command: '@show-ports'
         run-on: this host
-      - do: Retry with different ports and a new `--home` directory, which starts an empty network and keeps it.
+      - repair: Retry with different ports and a new `--home` directory, which starts an empty network and keeps it.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
         run-on: this host
         warning: >-
@@ -399,7 +401,7 @@ signatures:
     causes:
       - cause: The file in the message is missing, unreadable or was edited.
     steps:
-      - do: >-
+      - repair: >-
           Repair the file, or pass the original `--ctrl-address`, `--ctrl-port`, `--router-address` and `--router-port`.
         run-on: this host
     samples:
@@ -416,7 +418,7 @@ signatures:
       - not all nodes stopped within %s, leaving the environment in place rather than deleting it under a running node # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
     meaning: The quickstart exited without deleting its directory. A node may still be running and holding its ports.
     steps:
-      - do: Find the remaining quickstart processes by their ports, and stop them before the next run.
+      - check: Find the remaining quickstart processes by their ports, and stop them before the next run.
         command: '@show-ports'
         run-on: this host
         warning: another controller or router may use the same ports. Stop only the processes of this quickstart.
@@ -443,19 +445,20 @@ signatures:
       The process is logging faster than its output can accept, or a write failed, so the log is incomplete for this
       period. The fields count dropped messages by level. By default, a full queue drops only `info` and below.
     causes:
-      - cause: The log's disk is full, or the program that reads the log has exited.
+      - id: downstream-handler-error
+        cause: The log's disk is full, or the program that reads the log has exited.
         if: {text: [downstream handler error]}
       - cause: The log consumer is slow, such as a pipe, busy journal or remote log driver.
         check: run `journalctl --disk-usage` and review the log service's load.
       - cause: The log level is `debug` or `trace`.
         check: the drops stop after `ziti agent set-log-level info --pid PID`.
     steps:
-      - do: Free space on the log's disk, or restart the program that reads the log.
-        if: {text: [downstream handler error]}
-      - do: Set the log level to `info`.
+      - repair: Free space on the log's disk, or restart the program that reads the log.
+        for: downstream-handler-error
+      - repair: Set the log level to `info`.
         command: '@agent set-log-level info --pid {.pid|the process ID}'
         run-on: the affected host, as root
-      - do: >-
+      - prevent: >-
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
           instead of dropping `info` messages, which slows the process.
         run-on: in the service's command line
@@ -487,7 +490,7 @@ signatures:
       - cause: The database is closed or corrupt.
         check: read the `cause` field.
     steps:
-      - do: >-
+      - check: >-
           If the error recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
 
@@ -507,15 +510,17 @@ signatures:
       - cause: The `edge.oidc.revocationEnforcerFrequency` setting exceeds one hour.
         if: {text: [could not add revocation enforcer]}
         confirmed-by: [frequency too large]
+      - {id: could-not-add, if: {text: [could not add revocation enforcer]}}
+      - {id: could-not-add-session, if: {text: [could not add session enforcer]}}
     steps:
-      - do: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
+      - repair: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds.
         impact: stop
-        if: {text: [could not add revocation enforcer]}
-      - do: Report the message as an OpenZiti bug, because no setting affects the session enforcer's schedule.
-        if: {text: [could not add session enforcer]}
+        for: could-not-add
+      - prevent: Report the message as an OpenZiti bug, because no setting affects the session enforcer's schedule.
+        for: could-not-add-session
     samples:
       match:
         - '{"cause":"error frequency too large, must be smaller than 1h0m0s","enforcerName":"RevocationEnforcer","level":"error","msg":"could not add revocation enforcer","time":"2026-11-22T19:35:05.123Z"}'
@@ -549,7 +554,7 @@ signatures:
         check: the messages stop within minutes.
         if: {text: [(server too busy)]}
     steps:
-      - do: Resolve the error in parentheses. No action is needed for `(server too busy)`, because routers retry.
+      - repair: Resolve the error in parentheses. No action is needed for `(server too busy)`, because routers retry.
 
   - id: preferred-leader-not-used
     aliases: [no-preferred-connected, preferred-transfer-failed]
@@ -570,7 +575,7 @@ signatures:
       - cause: The preferred controllers are down or disconnected.
         check: run `ziti agent cluster list`.
     steps:
-      - do: No action is needed. Leadership moves automatically when a preferred controller connects.
+      - repair: No action is needed. Leadership moves automatically when a preferred controller connects.
 
   - id: quickstart-leftovers
     title: Quickstart could not remove a JWT or open a log file
@@ -586,15 +591,17 @@ signatures:
       - cause: Another user owns the directory, usually because of an earlier run with sudo.
         check: run `ls -l DIR`.
         confirmed-by: [permission denied]
+      - {id: failed-remove-router, if: {text: [failed to remove router JWT]}}
     steps:
-      - do: Fix the directory's ownership before the next run.
+      - repair: Fix the directory's ownership before the next run.
         command: sudo chown -R "$USER" {.folder|the directory}
         run-on: this host
-      - do: >-
+      - repair: >-
           If a router enrollment token was left behind, delete only that `.jwt` file so that the next run does not
           enroll with it again.
         run-on: in that directory
-        if: {text: [failed to remove router JWT]}
+        for: failed-remove-router
+        risky: true # REVIEW
 
   - id: settings-replaced-by-limits
     title: Controller overrode an invalid configuration value

@@ -20,10 +20,10 @@ signatures:
           run `systemctl cat ziti-controller` and `cat /opt/openziti/etc/controller/service.env`, or the router
           equivalents.
     steps:
-      - do: Find the flag in the systemd unit or in `ZITI_ARGS`. For a router, replace `controller` with `router`.
+      - check: Find the flag in the systemd unit or in `ZITI_ARGS`. For a router, replace `controller` with `router`.
         command: systemctl cat ziti-controller; cat /opt/openziti/etc/controller/service.env
         run-on: the host
-      - do: Correct or remove the flag, then start the service.
+      - repair: Correct or remove the flag, then start the service.
         command: '@start ziti-controller'
         run-on: the host
 
@@ -46,15 +46,15 @@ signatures:
           run `readlink -f /var/lib/ziti-controller`, `findmnt -T /var/lib/ziti-controller` and `ls -la
           /var/lib/private/ziti-controller`.
     steps:
-      - do: Check whether this host previously ran a controller.
+      - check: Check whether this host previously ran a controller.
         command: ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/; findmnt -T /var/lib/ziti-controller
         run-on: the controller's host, as root
-      - do: If it did, mount the original directory or restore it from backup.
+      - repair: If it did, mount the original directory or restore it from backup.
         run-on: the controller's host
         warning: >-
           do not run the bootstrap script on an existing controller's host. It creates a new network with certificates
           that no router or client trusts.
-      - do: If this is a new installation, run the bootstrap script to generate the PKI and configuration.
+      - repair: If this is a new installation, run the bootstrap script to generate the PKI and configuration.
         command: sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
     see-also: >-
@@ -81,10 +81,10 @@ signatures:
         check: run `ls -l FILE`.
         if: {not-text: ['realpath: missing operand']}
     steps:
-      - do: Check whether the configuration is clustered or standalone.
+      - check: Check whether the configuration is clustered or standalone.
         command: "@read-config ziti-controller | grep -nE '^(db|cluster|raft):'"
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If the controller is standalone and its database file exists, give the file the same owner as its directory
           and restart.
         command: 'sudo chown --reference={.dir|the directory} {.file} && @restart ziti-controller'
@@ -93,17 +93,17 @@ signatures:
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
           latest backup.
         impact: stop
-      - do: >-
+      - repair: >-
           If the controller is clustered, disable the check with an empty `ExecStartPre=` under `[Service]`.
         command: sudo systemctl edit ziti-controller
         run-on: the controller's host
         warning: >-
           do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
           from that file.
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If you disable the check, certificates are no longer renewed automatically. Track their expiration and renew
           them with `--spiffe-id controller/NODE_ID`.
         command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
@@ -126,25 +126,25 @@ signatures:
       - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
         check: run `getent passwd ziti-controller ziti-router`.
     steps:
-      - do: Confirm that the data is in one of these two directories.
+      - check: Confirm that the data is in one of these two directories.
         command: sudo ls -la /var/lib/{package-unit|ziti-controller or ziti-router}/ /var/lib/private/{package-unit|ziti-controller or ziti-router}/
         run-on: the host
-      - do: Stop the service.
+      - repair: Stop the service.
         command: '@stop {package-unit|ziti-controller or ziti-router}'
         run-on: the host
         warning: if it is still running, its clients lose service until you start it again.
         impact: stop
         member: '{.another}'
-      - do: Back up both directories, which hold private keys. Ignore a tar error about one of them being missing.
+      - repair: Back up both directories, which hold private keys. Ignore a tar error about one of them being missing.
         command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/$2.tgz" "$2" "private/$2"' sh {.safe-dir|a directory on another disk} {package-unit|ziti-controller or ziti-router}
         run-on: the host
-      - do: >-
+      - repair: >-
           Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. With dnf, use
           `dnf reinstall`.
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
-      - do: Start the service.
+      - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
@@ -163,17 +163,17 @@ signatures:
       The 1.x service was still running, so the package did not create the service user or migrate the data. The service
       cannot start again until the upgrade completes.
     steps:
-      - do: Stop the service.
+      - repair: Stop the service.
         command: '@stop {package-unit|ziti-controller or ziti-router}'
         run-on: the host
         warning: its clients lose service until you start it again. Back up its data directory before you continue.
         impact: stop
         member: '{.another}'
-      - do: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
+      - repair: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
-      - do: Start the service.
+      - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the host
     samples:
@@ -199,7 +199,8 @@ signatures:
       The script stopped before it could generate the PKI and configuration. In a container, this causes a restart
       loop.
     causes:
-      - cause: A setup command failed, and its error is printed before this message.
+      - id: something-went-wrong
+        cause: A setup command failed, and its error is printed before this message.
         if: {text: [something went wrong]}
       - cause: The variable in the error is not set in the container environment or answer file.
         check: run `docker compose config`, or review the file passed to `bootstrap.bash`.
@@ -208,19 +209,19 @@ signatures:
         check: run `ls DIR/root/certs DIR/root/keys`.
         confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
     steps:
-      - do: Fix the preceding error, then rerun the script.
-        if: {text: [something went wrong]}
-      - do: >-
+      - repair: Fix the preceding error, then rerun the script.
+        for: something-went-wrong
+      - repair: >-
           To join a cluster, set `ZITI_BOOTSTRAP_CLUSTER` and `ZITI_BOOTSTRAP_DATABASE` to `false`, set
           `ZITI_CLUSTER_NODE_NAME` and point `ZITI_CLUSTER_NODE_PKI` to a copy of the first controller's PKI.
         warning: if either is `true`, the script can create a separate cluster. Protect the root CA key in the copy.
         versions: '>=2.0'
-        if: {not-text: [something went wrong]}
-      - do: Set the reported variable in the container environment or answer file, then rerun the script.
+        for: not something-went-wrong
+      - repair: Set the reported variable in the container environment or answer file, then rerun the script.
         warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
           it.
-        if: {not-text: [something went wrong]}
+        for: not something-went-wrong
 
   - id: package-cluster-init-failed
     title: Controller bootstrap could not initialize the cluster
@@ -246,10 +247,10 @@ signatures:
       - cause: The container has no systemd, so its entrypoint must initialize the cluster.
         if: {text: [systemd not available]}
     steps:
-      - do: Check that the controller is running, and review its log if it is not.
+      - investigate: Check that the controller is running, and review its log if it is not.
         command: '@status ziti-controller; @log-last ziti-controller 50'
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
           is already done.
         command: '@cluster init {.user|the username} {.password} {.name}'
@@ -258,7 +259,7 @@ signatures:
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
         versions: '>=1.4'
-      - do: If this controller should join an existing cluster, add it using a current member's address.
+      - repair: If this controller should join an existing cluster, add it using a current member's address.
         command: '@cluster add tls:{.host}:{.port}'
         run-on: the new controller, as root
     see-also: >-

@@ -24,14 +24,14 @@ signatures:
       - cause: The bind point's `identity:` section is missing `file` (or `env`) or `service`.
         if: {text: [no identity configured, service must be supplied]}
     steps:
-      - do: Check that the service exists and that the identity can bind it.
+      - check: Check that the service exists and that the identity can bind it.
         command: ziti edge policy-advisor identities {.identity} {.service}
         run-on: the network that carries the service
-      - do: Correct the bind point's `identity:` settings and restart the controller.
+      - repair: Correct the bind point's `identity:` settings and restart the controller.
         run-on: in the `web` configuration
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-      - do: If you need the controller running before then, remove the bind point.
+      - repair: If you need the controller running before then, remove the bind point.
         run-on: in the `web` configuration
         warning: >-
           the API will be unreachable through that service. Always keep a bind point on a regular port, or an overlay
@@ -71,16 +71,18 @@ signatures:
       - cause: One controller is running with data from a different or former cluster.
         check: find out when its data directory was last restored or copied.
     steps:
-      - do: Determine which cluster has the data you want to keep, and leave that cluster unchanged.
+      - check: Determine which cluster has the data you want to keep, and leave that cluster unchanged.
         command: ziti edge list identities
         run-on: each controller in turn
-      - do: Back up the other controller's database and review it for anything you need.
+      - repair: Back up the other controller's database and review it for anything you need.
         command: '@controller snapshot-db'
         run-on: the controller whose data can be discarded, as root
         warning: anything that exists only on this controller will be lost when you reset it.
-      - do: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
+      - repair: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
         command: zlog rules show recipe-rejoin-node
         warning: a reset discards anything that exists only on that controller.
+        risky: true # REVIEW
+        for: any
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
@@ -119,21 +121,21 @@ signatures:
     causes:
       - cause: The peer is stopped or still starting.
         check: look at the Connected column in `ziti agent cluster list`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
         check: run `nc -vz HOST PORT`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The controllers reject each other's certificates or belong to different clusters.
         check: look for earlier messages with the same address or `peerId`.
     steps:
-      - do: Find the disconnected members.
+      - check: Find the disconnected members.
         command: '@cluster list'
         run-on: this member, as root
-      - do: Start the peer, or restore network connectivity to it.
+      - repair: Start the peer, or restore network connectivity to it.
         command: '@start ziti-controller'
         run-on: the other host
-        stage: connect
-      - do: If the peer is permanently lost and the cluster has a leader, remove it.
+        for: connect-fails
+      - repair: If the peer is permanently lost and the cluster has a leader, remove it.
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
@@ -174,10 +176,10 @@ signatures:
       - cause: The cluster has no leader, or the leader rejected the request.
         check: read the error in the message.
     steps:
-      - do: Check that the cluster has a leader, and which address it lists for this controller.
+      - check: Check that the cluster has a leader, and which address it lists for this controller.
         command: '@cluster list'
         run-on: any member, as root
-      - do: If the old address remains, get the procedure that moves the member.
+      - repair: If the old address remains, get the procedure that moves the member.
         command: zlog rules show recipe-move-member
     samples:
       match:
@@ -201,7 +203,7 @@ signatures:
       - cause: The cluster had just lost its leader, or the disk is full.
         check: read `error` and run `df -h DATADIR`.
     steps:
-      - do: Check the disk and free up space if it is full. No other action is needed.
+      - check: Check the disk and free up space if it is full. No other action is needed.
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
     references: ["https://github.com/openziti/ziti/issues/3501"]
@@ -227,10 +229,10 @@ signatures:
       - cause: The disk is full or read-only.
         check: read `error` and run `df -h DATADIR`.
     steps:
-      - do: Check the disk and free up space if it is full.
+      - check: Check the disk and free up space if it is full.
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
-      - do: Force the member list to be rewritten by removing a nonexistent ID.
+      - repair: Force the member list to be rewritten by removing a nonexistent ID.
         command: '@cluster remove none'
         run-on: any member, as root
         warning: do not use an ID from `ziti agent cluster list`. That member would be removed.
@@ -258,18 +260,18 @@ signatures:
     causes:
       - cause: The peer is stopped or still starting.
         check: all other controllers log failures for the same `address`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
         check: run `nc -vz HOST PORT` on this host.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The cluster still lists a member that no longer exists.
         check: run `ziti agent cluster list`.
     steps:
-      - do: Test the peer's control port, then start the peer or open the port as needed.
+      - check: Test the peer's control port, then start the peer or open the port as needed.
         command: '@test-port {.host} {.port}'
         run-on: this controller's host
-        stage: connect
-      - do: If the peer is permanently lost and the cluster has a leader, remove it.
+        for: connect-fails
+      - repair: If the peer is permanently lost and the cluster has a leader, remove it.
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
@@ -305,10 +307,10 @@ signatures:
       - cause: The peer is down or stalled, or the network to it has failed.
         check: review the peer's log at that time.
     steps:
-      - do: Review the log of the controller in `channelId` at that time.
+      - investigate: Review the log of the controller in `channelId` at that time.
         command: '@log-since ziti-controller "{.time}"'
         run-on: the host of that controller
-      - do: Start the peer if it is down. If it kept logging, restore the network between the two controllers.
+      - repair: Start the peer if it is down. If it kept logging, restore the network between the two controllers.
     see-also: >-
       In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
       follow.
@@ -337,10 +339,10 @@ signatures:
       - cause: A different application connected with a controller's certificate.
         check: all controllers run the same version.
     steps:
-      - do: Compare the controllers' versions.
+      - check: Compare the controllers' versions.
         command: ziti version
         run-on: each controller's host
-      - do: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
+      - prevent: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
 
   - id: router-on-blank-controller
@@ -361,16 +363,16 @@ signatures:
       - cause: The controller has not been initialized or added to a cluster.
         check: run `ziti agent cluster list`.
     steps:
-      - do: >-
+      - check: >-
           Check for old file dates or content in `snapshots`, which show that the controller had data before. The
           files themselves are created at first startup.
         command: sudo ls -lR {.datadir|the cluster.dataDir path}
         run-on: the controller's host
         warning: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
-      - do: If the controller is new and a cluster exists, add it by its address.
+      - repair: If the controller is new and a cluster exists, add it by its address.
         command: '@cluster add tls:{.host}:{.port}'
         run-on: a member of the cluster, as root
-      - do: If this is the first controller of a new network, initialize the cluster.
+      - repair: If this is the first controller of a new network, initialize the cluster.
         command: '@cluster init {.user|the username} {.password} {.name}'
         run-on: the controller's host, as root
         warning: >-

@@ -60,13 +60,14 @@ signatures:
         A peer considers this node's certificate untrusted or invalid, if the message repeats on the control port and
         the peer logs an x509 error.
     steps:
-      - do: Check the dates, SANs and issuer of this node's server certificate, or of `identity.cert` if it was dialing.
+      - check: >-
+          Check the dates, SANs and issuer of this node's server certificate, or of `identity.cert` if it was dialing.
         command: sudo openssl x509 -noout -issuer -dates -ext subjectAltName -in "${CERT:?the path of that certificate}"
-      - do: >-
+      - repair: >-
           If it has expired or lacks the advertised name, reissue it with the same CA and restart the process. For a
           controller, see `zlog rules show recipe-controller-certificate`.
         warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
-      - do: Otherwise, read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
+      - repair: Otherwise, read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -98,10 +99,10 @@ signatures:
       - cause: The controllers were set up with different CAs.
         check: compare `openssl x509 -noout -issuer` and the `ca` files on both.
     steps:
-      - do: List the peer's certificates and their issuers.
+      - check: List the peer's certificates and their issuers.
         command: openssl crl2pkcs7 -nocrl -certfile {.cert-file|the identity.cert path} | openssl pkcs7 -print_certs -noout
         run-on: the other controller's host
-      - do: >-
+      - repair: >-
           If the intermediate is missing, point `identity.cert` and `server_cert` to full-chain files and restart the
           peer.
         command: '@restart ziti-controller'
@@ -109,7 +110,7 @@ signatures:
         warning: its routers and clients must fail over or wait during the restart.
         impact: stop
         member: '{.another}'
-      - do: >-
+      - check: >-
           If the CAs differ, find the controller that does not use the cluster's CA. Add the cluster's root to its
           `identity.ca`, and reissue its certificates from the cluster's CA instead of the old one.
         command: zlog rules show recipe-controller-certificate
@@ -305,22 +306,22 @@ diagnoses:
     summary: '{node} rejects the certificate at {refusal.address} because it does not chain to a trusted root.'
     cause: The certificate is from a different PKI or is missing its intermediate.
     remedy:
-      - do: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
+      - check: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
         command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
-      - do: >-
+      - repair: >-
           If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
           restart.
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
         warning: restart one controller at a time.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - do: If another CA issued it, reissue it from the cluster's CA and add that root to `identity.ca`.
+      - repair: If another CA issued it, reissue it from the cluster's CA and add that root to `identity.ca`.
         command: zlog rules show recipe-controller-certificate
         warning: keep the SANs and the SPIFFE ID, or peers will reject it.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - do: >-
+      - repair: >-
           If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
           then restart them one at a time to load it.
         run-on: each controller's host
@@ -381,13 +382,14 @@ diagnoses:
     summary: The controller advertises {refusal.host}, but its certificate is valid only for {refusal.names}.
     cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
     remedy:
-      - do: If {refusal.host} is wrong, put one of the SANs in `ctrl.options.advertiseAddress` or `web`, and restart.
+      - repair: >-
+          If {refusal.host} is wrong, put one of the SANs in `ctrl.options.advertiseAddress` or `web`, and restart.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
-      - do: If the address is correct, reissue the certificate with {refusal.host} added to its SANs.
+      - repair: If the address is correct, reissue the certificate with {refusal.host} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         impact: stop

@@ -96,17 +96,22 @@ signatures:
       - cause: This controller is new and has not been initialized or added to a cluster.
         check: it has never had data.
     steps:
-      - do: Find the missing voters.
+      - check: Find the missing voters.
         command: '@cluster list'
         run-on: several members, as root
-      - do: Start the missing controllers or restore the network between them. The cluster then recovers automatically.
+      - repair: >-
+          Start the missing controllers or restore the network between them. The cluster then recovers automatically.
         command: '@start ziti-controller'
         run-on: each missing member
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
-      - do: "If the missing voters are permanently lost, recover the cluster:"
+      - repair: "If the missing voters are permanently lost, recover the cluster:"
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-recover-without-quorum
+        risky: true # REVIEW
+        for: any
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -164,13 +169,15 @@ signatures:
       - This controller stalled because of a VM pause, disk or CPU, in which case its log has a gap just before.
       - The Raft timeouts are too short, if this happens repeatedly to every leader.
     steps:
-      - do: Find the missing voters.
+      - check: Find the missing voters.
         command: '@cluster list'
         run-on: each controller, as root
-      - do: Restart the missing voters.
-      - do: If they are permanently lost, recover the cluster.
+      - repair: Restart the missing voters.
+      - repair: If they are permanently lost, recover the cluster.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached the surviving members will be lost.
+        risky: true # REVIEW
+        for: any
     harmless:
       - {restart: 1m}
     samples:
@@ -190,53 +197,66 @@ diagnoses:
     severity: critical
     summary: '{voter-count} {member-losses}'
     cause: Without quorum, a controller has no leader and accepts no writes, such as new terminators.
+    causes:
+      - {id: not-parsed, if: {text: [not parsed]}}
     remedy:
-      - do: Start the controller, which restores quorum.
+      - repair: Start the controller, which restores quorum.
         command: '@start ziti-controller'
         run-on: '{loss.start}'
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
-        if: {known: loss.start, not-text: [not parsed]}
-      - do: Start the controller. Quorum also needs one of the unreachable voters.
+        if: {known: loss.start}
+        for: not not-parsed
+      - repair: Start the controller. Quorum also needs one of the unreachable voters.
         command: '@start ziti-controller'
         run-on: '{loss.start-first}'
-        if: {known: loss.start-first, not-text: [not parsed]}
-      - do: Start the controller, so that the cluster can tolerate another failure.
+        if: {known: loss.start-first}
+        for: not not-parsed
+      - repair: Start the controller, so that the cluster can tolerate another failure.
         command: '@start ziti-controller'
         run-on: '{loss.start-later}'
-        if: {known: loss.start-later, not-text: [not parsed]}
-      - do: Check that the host is up and that the controller is running, and start it if it is not.
+        if: {known: loss.start-later}
+        for: not not-parsed
+      - check: Check that the host is up and that the controller is running, and start it if it is not.
         command: '@status ziti-controller'
-        finds: running
         run-on: '{loss.unreachable}'
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
-        if: {known: loss.unreachable, unknown: loss.start, not-text: [not parsed]}
-      - do: If it is running, open the control port between the hosts, and test it.
+        if: {known: loss.unreachable, unknown: loss.start}
+        for: [not not-parsed, stopped]
+      - repair: If it is running, open the control port between the hosts, and test it.
         command: '@test-port {loss.address.host|the hostname} {loss.address.port|the port}'
         run-on: '{node}'
-        if: {known: loss.unreachable, unknown: loss.start, not-text: [not parsed]}
-      - do: >-
+        if: {known: loss.unreachable, unknown: loss.start}
+        for: not not-parsed
+        risky: true # REVIEW
+      - repair: >-
           Bring back {loss.spare}, so that the cluster can tolerate another failure. If a member is gone for good, remove
           it once there is a leader.
-        if: {known: loss.spare, not-text: [not parsed]}
-      - do: >-
+        if: {known: loss.spare}
+        for: not not-parsed
+      - repair: >-
           If too few voters can be brought back, recover from the member with the newest data. The procedure starts with
           a backup.
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
-        if: {unknown: [loss.merely-stopped, loss.one-sided], not-text: [not parsed]}
-      - do: To get a leader, rebuild the cluster from {node}.
+        if: {unknown: [loss.merely-stopped, loss.one-sided]}
+        for: [not not-parsed, any]
+        risky: true # REVIEW
+      - repair: To get a leader, rebuild the cluster from {node}.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached {node} will be lost. Never restart the other members with their old data.
-        if: {text: [not parsed]}
-    after-recovery:
-      - do: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
+        for: not-parsed
+        risky: true # REVIEW
+      - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: '{loss.members}'
-      - do: If they failed together, move them to separate hosts, power supplies or networks.
+        for: resolved
+      - prevent: If they failed together, move them to separate hosts, power supplies or networks.
         if: {unknown: loss.merely-stopped}
-      - do: Stop only one voter at a time, and only while the others can form a majority.
+        for: resolved
+      - prevent: Stop only one voter at a time, and only while the others can form a majority.
         if: {known: loss.merely-stopped}
+        for: resolved
     confirm:
       - command: '@cluster list'
         expect: no leader, and CONNECTED false for the missing members
@@ -281,42 +301,45 @@ diagnoses:
     severity: warning
     summary: '{member-losses} {voter-count}'
     cause: A missing member serves no routers or clients, and catches up when it returns.
+    causes:
+      - {id: restart-required, if: {text: [restart required]}}
     remedy:
-      - do: Unless it is meant to stay down, start the controller.
+      - repair: Unless it is meant to stay down, start the controller.
         command: '@start ziti-controller'
         run-on: '{away.start}'
         if: {known: away.start}
-      - do: >-
+      - repair: >-
           Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
           controller exits with status 0 to load a snapshot.
         run-on: '{away.member}'
-        if: {text: [restart required]}
-      - do: Check that the host is up and that the controller is running.
+        for: restart-required
+      - check: Check that the host is up and that the controller is running.
         command: '@status ziti-controller'
-        finds: running
         run-on: '{away.unreachable}'
         if: {known: away.unreachable}
-      - do: If it is running, open the control port between the hosts, and test it.
+        for: stopped
+      - repair: If it is running, open the control port between the hosts, and test it.
         command: '@test-port {away.address.host|the hostname} {away.address.port|the port}'
         run-on: '{away.witness}'
         if: {known: away.unreachable}
-      - do: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
+        risky: true # REVIEW
+      - repair: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
         command: '@cluster remove {away.id|the listed ID}'
         run-on: the leader, as root
         warning: if it starts again, it keeps requesting votes until it is stopped or added back.
         impact: remove
         member: '{away.member}'
-        if: {not-text: [restart required]}
-    after-recovery:
-      - do: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
+        for: not restart-required
+        risky: true # REVIEW
+      - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: '{away.member}'
-        if: {not-text: [restart required]}
-      - do: >-
+        for: [not restart-required, resolved]
+      - prevent: >-
           Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
           controller exits with status 0 to load a snapshot.
         run-on: '{away.member}'
-        if: {text: [restart required]}
+        for: [restart-required, resolved]
     confirm:
       - command: '@cluster list'
         expect: CONNECTED false for the missing member, when run on the leader
@@ -363,10 +386,10 @@ diagnoses:
       Electing a leader requires a connected majority. The event stream does not show why it was lost, but the
       controller logs will.
     remedy:
-      - do: Check that all members are connected and that there is a leader.
+      - check: Check that all members are connected and that there is a leader.
         command: '@cluster list'
         run-on: '{node}'
-      - do: Review the controller logs for that period.
+      - investigate: Review the controller logs for that period.
         command: '@log ziti-controller'
         run-on: each controller's host
     confirm:
@@ -397,20 +420,20 @@ diagnoses:
     summary: 'Both sides kept running, but their connections timed out or had no route. {voter-count}'
     cause: A controller that is cut off from the majority has no leader and accepts no writes.
     remedy:
-      - do: >-
+      - repair: >-
           Restore the path between the controllers: check firewalls and security groups for the control port, then
           routes and MTU. They catch up automatically.
         warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
-      - do: Test the connection to {link.peer,peer|the peer}.
+      - check: Test the connection to {link.peer,peer|the peer}.
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
         run-on: '{link.member,node}'
-      - do: If the path is open but the test fails, check that the controller is running and listening.
+      - check: If the path is open but the test fails, check that the controller is running and listening.
         command: '@status ziti-controller; @show-ports'
         run-on: "{link.peer,peer|the other controller's host}"
-    after-recovery:
-      - do: >-
+      - investigate: >-
           Find out which firewall rule, route or link between the controllers' hosts changed or failed at that time.
           The cluster needs no repair.
+        for: resolved
     confirm:
       - command: '@cluster list'
         expect: >-
@@ -462,19 +485,19 @@ diagnoses:
       {link.member} and {link.peer} lost contact for {link.for}, although both could reach other members. One network
       path failed, possibly in only one direction.
     remedy:
-      - do: Test the connection to {link.peer}.
+      - check: Test the connection to {link.peer}.
         command: '@test-port {link.address.host|the hostname} {link.address.port|the port}'
         run-on: '{link.member}'
-      - do: Test the reverse direction. If both succeed, the network has recovered.
+      - check: Test the reverse direction. If both succeed, the network has recovered.
         command: '@test-port {link.member-address.host|the hostname of the first controller} {link.member-address.port|the port}'
         run-on: '{link.peer}'
-      - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
+      - repair: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
         warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
-    after-recovery:
-      - do: >-
+      - investigate: >-
           Find out which firewall rule, route or link between {link.member} and {link.peer} changed or failed at that
           time.
+        for: resolved
     confirm:
       - command: '@cluster list'
         expect: >-

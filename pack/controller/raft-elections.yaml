@@ -47,11 +47,13 @@ signatures:
         replication` for it and never contacts it again.
       - A newly started or added non-voter is waiting out a leader change, in which case the voters log an election.
     steps:
-      - do: If this controller was removed, stop it. No action is needed if a leader returns.
-      - do: To reuse this controller after its removal, reset it and add it back.
+      - repair: If this controller was removed, stop it. No action is needed if a leader returns.
+      - repair: To reuse this controller after its removal, reset it and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
@@ -104,14 +106,16 @@ signatures:
         replication` for it.
       - Two clusters were joined, and the surviving member list omits this controller.
     steps:
-      - do: List the members. A connected member with VOTER false needs no action.
+      - check: List the members. A connected member with VOTER false needs no action.
         command: '@cluster list'
         run-on: the leader, as root
-      - do: If this controller was removed, stop it.
-      - do: To reuse this controller after its removal, reset it and add it back.
+      - repair: If this controller was removed, stop it.
+      - repair: To reuse this controller after its removal, reset it and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
@@ -306,13 +310,15 @@ signatures:
       - Two clusters were joined, in which case `ziti agent cluster list` differs between controllers.
       - This controller missed the requester's addition, in which case the leader lists the requester.
     steps:
-      - do: Check whether the requester is a member.
+      - check: Check whether the requester is a member.
         command: '@cluster list'
         run-on: the leader, as root
-      - do: Stop the requester only if it is not listed.
-      - do: To reuse a requester that is not listed, reset it and add it.
+      - repair: Stop the requester only if it is not listed.
+      - repair: To reuse a requester that is not listed, reset it and add it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on the requester will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -390,13 +396,13 @@ signatures:
     causes:
       - cause: The voter is down.
         confirmed-by: [connection refused]
-        stage: connect
+        if: {state: connect-fails}
       - cause: A network fault or firewall is blocking the connection.
         confirmed-by: [i/o timeout, no route to host]
-        stage: connect
+        if: {state: connect-fails}
       - cause: The controllers do not trust each other's certificates.
         confirmed-by: [x509, 'remote error: tls']
-        stage: tls
+        if: {state: tls-fails}
       - cause: The voter stalled or closed the connection.
         confirmed-by: [EOF, msgpack decode error]
     remedy: >-

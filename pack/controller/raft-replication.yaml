@@ -27,10 +27,11 @@ signatures:
         mis-match`.
       - The follower's disk is full, in which case the message keeps recurring for that peer.
     steps:
-      - do: If `pipelining replication` does not follow, check the peer's log.
-      - do: If the peer's history has diverged, reset the peer and rejoin it.
+      - check: If `pipelining replication` does not follow, check the peer's log.
+      - repair: If the peer's history has diverged, reset the peer and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"warning","msg":"appendEntries rejected, sending older logs","next":1,"peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.1.2:6262"},"time":"2026-11-22T19:45:00.395Z"}'
@@ -57,10 +58,12 @@ signatures:
         and applied entries are deleted.
       - A member's data directory was restored from backup, in which case its term or index went backward at a restart.
     steps:
-      - do: If applied entries were deleted, reset this controller and rejoin it.
+      - repair: If applied entries were deleted, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -84,11 +87,12 @@ signatures:
         A separately bootstrapped controller joined the cluster, in which case `from` is at or below an index it had
         applied.
     steps:
-      - do: Compare `from` with the highest `index` that the controller applied.
-      - do: If applied entries were deleted, reset this controller and rejoin it.
+      - check: Compare `from` with the highest `index` that the controller applied.
+      - repair: If applied entries were deleted, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -139,11 +143,12 @@ signatures:
       - cause: The disk has read errors, or the file is corrupt.
         if: {not-text: [log not found]}
     steps:
-      - do: Check the disk. Do not try to repair the file.
-      - do: If the other members have a leader, reset this controller and rejoin it.
+      - check: Check the disk. Do not try to repair the file.
+      - repair: If the other members have a leader, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
     samples:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
@@ -172,11 +177,13 @@ signatures:
         The newly added controller had bootstrapped its own cluster, if this comes within a second of `updating
         configuration`.
     steps:
-      - do: >-
+      - repair: >-
           If the peer had bootstrapped its own cluster and its data is not needed, reset the peer and rejoin it. A
           leader change needs no action.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -199,13 +206,13 @@ signatures:
     causes:
       - cause: The follower is down.
         confirmed-by: [connection refused]
-        stage: connect
+        if: {state: connect-fails}
       - cause: The network or a firewall is dropping traffic, or the follower's host has stalled.
         confirmed-by: [i/o timeout, context deadline exceeded]
-        stage: connect
+        if: {state: connect-fails}
       - cause: The controllers do not trust each other's certificates.
         confirmed-by: [x509, 'remote error: tls']
-        stage: tls
+        if: {state: tls-fails}
       - cause: The follower stalled or closed the connection, which does not indicate corrupt data.
         confirmed-by: [EOF, connection closed, msgpack decode error]
       - cause: This controller is older than 1.2.1, and the newer follower rejects its connection.
@@ -340,13 +347,15 @@ signatures:
       - A leader already lists this controller as a member and has contacted it, so it should join instead.
       - Part of an old data directory remains, or `raft.db` was replaced.
     steps:
-      - do: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
+      - repair: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
         command: '@cluster list'
         run-on: a member, as root
-      - do: If it should join an existing cluster and holds unneeded data from an old installation, reset it.
+      - repair: If it should join an existing cluster and holds unneeded data from an old installation, reset it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (failed to bootstrap cluster (bootstrap only works on new clusters)))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'

@@ -38,30 +38,33 @@ signatures:
     causes:
       - cause: The follower is down.
         confirmed-by: [connection refused]
-        stage: connect
+        if: {state: connect-fails}
       - cause: >-
           The connection closed, which is not necessarily a network failure. The follower may have exited after
           receiving the snapshot or failed to unpack it.
         if: {text: [EOF]}
       - cause: The follower's disk is full.
         if: {text: [no space left on device]}
-      - cause: The leader's own snapshot is corrupt or missing.
+      - id: crc-mismatch
+        cause: The leader's own snapshot is corrupt or missing.
         if: {text: [CRC mismatch, no snapshots found]}
       - cause: The snapshot is too large for the network, or the follower has stalled.
         confirmed-by: [timeout]
     steps:
-      - do: Transfer leadership to another voter, which sends its own snapshot.
+      - repair: Transfer leadership to another voter, which sends its own snapshot.
         command: '@cluster transfer-leadership'
         run-on: the leader, as root
         warning: writes fail for a few seconds.
-        if: {text: [CRC mismatch, no snapshots found]}
-      - do: Check the follower's log at the same timestamp.
-      - do: Depending on the error, start the follower, free its disk space or fix the network.
+        for: crc-mismatch
+      - investigate: Check the follower's log at the same timestamp.
+      - repair: Depending on the error, start the follower, free its disk space or fix the network.
         warning: >-
           do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.
-      - do: If the follower receives the whole snapshot but keeps failing to restore it, reset and rejoin it.
+      - repair: If the follower receives the whole snapshot but keeps failing to restore it, reset and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the follower will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'
@@ -120,11 +123,13 @@ signatures:
         The restore never completes, a known problem in 1.1, if the controller exits after this message at every
         startup.
     steps:
-      - do: Make sure that the controller restarts automatically after exit status 0.
-      - do: If this controller keeps looping, reset it and rejoin it.
+      - repair: Make sure that the controller restarts automatically after exit status 0.
+      - repair: If this controller keeps looping, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:10:59.922Z"}'

@@ -16,16 +16,18 @@ signatures:
         if: {text: [no space left on device]}
       - cause: The data directory is read-only or has the wrong permissions.
         confirmed-by: [permission denied, read-only file system]
-      - cause: The database is closed, pending a restart after a snapshot install.
+      - id: database-not-open
+        cause: The database is closed, pending a restart after a snapshot install.
         if: {text: [database not open]}
-      - cause: A membership change has not been applied yet.
+      - id: cannot-take-snapshot
+        cause: A membership change has not been applied yet.
         if: {text: [cannot take snapshot now]}
     steps:
-      - do: Wait for Raft to retry.
-        if: {text: [cannot take snapshot now]}
-      - do: Check the data directory with `df -h` and `ls -l`, and fix its space or permissions. Raft then retries.
-        if: {not-text: [database not open]}
-      - do: If the message persists, restart the controller.
+      - repair: Wait for Raft to retry.
+        for: cannot-take-snapshot
+      - repair: Check the data directory with `df -h` and `ls -l`, and fix its space or permissions. Raft then retries.
+        for: not database-not-open
+      - repair: If the message persists, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
@@ -89,13 +91,15 @@ signatures:
         confirmed-by: [input/output error, read-only file system]
       - The controller has just logged a shutdown and already closed `raft.db`, which is harmless.
     steps:
-      - do: Free disk space or repair the volume.
-      - do: Restart the controller.
+      - repair: Free disk space or repair the volume.
+      - repair: Restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
-      - do: If `raft.db` is corrupt, reset this controller and rejoin it.
+      - repair: If `raft.db` is corrupt, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -119,13 +123,15 @@ signatures:
       - cause: The disk is failing or mounted read-only.
         confirmed-by: [input/output error, read-only file system]
     steps:
-      - do: Free disk space or repair the volume.
-      - do: Restart the controller.
+      - repair: Free disk space or repair the volume.
+      - repair: Restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
-      - do: If `raft.db` is corrupt, reset this controller and rejoin it.
+      - repair: If `raft.db` is corrupt, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'
@@ -152,13 +158,16 @@ signatures:
         snapshot` messages and the last restore fails.
       - The file named in the error is on a full disk or has the wrong permissions.
     steps:
-      - do: If this controller is a follower, fix its disk space or permissions and let the leader resend the snapshot.
+      - repair: >-
+          If this controller is a follower, fix its disk space or permissions and let the leader resend the snapshot.
         warning: do not restart it first, or it will permanently miss changes.
-      - do: If it is the leader, transfer leadership or wait for its next snapshot. Its database is unaffected.
-      - do: If it is a follower that has restarted or does not catch up, reset it and rejoin it.
+      - repair: If it is the leader, transfer leadership or wait for its next snapshot. Its database is unaffected.
+      - repair: If it is a follower that has restarted or does not catch up, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -182,14 +191,16 @@ signatures:
       - The disk is failing, which usually also causes I/O errors in the kernel log.
       - This controller's files were copied or restored manually.
     steps:
-      - do: Check the disk and back up the database.
-      - do: >-
+      - check: Check the disk and back up the database.
+      - repair: >-
           If this controller is the leader, transfer leadership or wait for the next snapshot to replace the corrupt
           one.
-      - do: If it is a follower and keeps logging this, reset it and rejoin it.
+      - repair: If it is a follower and keeps logging this, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"computed":"3b1f9a20","file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Open","level":"error","msg":"CRC checksum failed","stored":"9f00e1aa","time":"2026-11-22T20:12:01.902Z"}'

@@ -95,32 +95,36 @@ signatures:
       - cause: The controller's database was restored from a backup that predates the renewal.
         check: several routers have been rejected since the restore.
     steps:
-      - do: Stop any duplicate that uses this router ID. If the original then connects, you are done.
+      - repair: Stop any duplicate that uses this router ID. If the original then connects, you are done.
         command: '@stop ziti-router'
         run-on: the second host
         warning: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
-      - do: Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
+      - check: >-
+          Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
         run-on: the router's host
-      - do: If you find that certificate, back up the current certificate and key, and restore it with its own key.
+      - repair: If you find that certificate, back up the current certificate and key, and restore it with its own key.
         run-on: the router's host
-      - do: Restart the router to load that certificate.
+      - repair: Restart the router to load that certificate.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: the restart drops connections through the router.
-      - do: If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
+      - repair: >-
+          If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's earlier certificates.
-      - do: Back up the router's directory, including its certificates and key.
+        risky: true # REVIEW
+        for: any
+      - repair: Back up the router's directory, including its certificates and key.
         command: '@back-up-router'
         run-on: the router's host
-      - do: Enroll the router with the new JWT.
+      - repair: Enroll the router with the new JWT.
         command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
+      - repair: Restore ownership of the files to the service account and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -157,15 +161,17 @@ signatures:
           time.
         confirmed-by: [router enrollment incomplete]
     steps:
-      - do: If that JWT is lost or expired, create a new one.
+      - repair: If that JWT is lost or expired, create a new one.
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
         warning: a wrong ID locks out a working router.
-      - do: Back up the router's directory, and enroll the router with the JWT.
+        risky: true # REVIEW
+        for: any
+      - repair: Back up the router's directory, and enroll the router with the JWT.
         command: '@back-up-router && @enroll-router {.jwt|the absolute path of the JWT}'
         run-on: the router's host
         warning: >-
           this overwrites its certificates. In another working directory, it may spend the token on misplaced files.
-      - do: Restore ownership and restart the router.
+      - repair: Restore ownership and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -193,9 +199,11 @@ signatures:
     causes:
       - An administrator disabled the router.
     steps:
-      - do: If the router should be in service, enable it.
+      - repair: If the router should be in service, enable it.
         command: ziti fabric update router {.router} --disabled=false
         warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -350,7 +358,7 @@ signatures:
       - cause: A router is not responding.
         confirmed-by: [timeout creating routes]
     steps:
-      - do: Find the circuit's failed attempts and address the error in the innermost parentheses.
+      - investigate: Find the circuit's failed attempts and address the error in the innermost parentheses.
         command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
         run-on: the controller's host
     see-also: >-

@@ -18,16 +18,17 @@ signatures:
       A router reported a terminator as invalid during a dial. The controller could not save the `failed`
       precedence, so it still routes clients there.
     causes:
-      - cause: The terminator had just been deleted, which is harmless.
+      - id: not-found
+        cause: The terminator had just been deleted, which is harmless.
         if: {text: [not found]}
       - cause: The cluster has no leader.
         confirmed-by: [no leader]
     steps:
-      - do: 'Ignore this message: the terminator no longer exists.'
-        if: {text: [not found]}
-      - do: Check the terminator's current state.
+      - repair: 'Ignore this message: the terminator no longer exists.'
+        for: not-found
+      - check: Check the terminator's current state.
         command: ziti fabric list terminators 'id="{.terminatorid|the terminator ID}"'
-      - do: Check that the cluster has a leader, which all writes require.
+      - check: Check that the cluster has a leader, which all writes require.
         command: '@cluster list'
         run-on: the controller's host
 
@@ -49,10 +50,10 @@ signatures:
           recognize.
         check: the message shows an ID, and `ziti edge list config-types 'id="ID"'` returns nothing.
     steps:
-      - do: If the message shows a type name such as `host.v1`, ignore it.
-      - do: If the message shows an ID, check whether that config type exists.
+      - repair: If the message shows a type name such as `host.v1`, ignore it.
+      - check: If the message shows an ID, check whether that config type exists.
         command: ziti edge list config-types 'id="{.id}"'
-      - do: If the type is missing, recreate the config with an existing type and attach it to the service.
+      - repair: If the type is missing, recreate the config with an existing type and attach it to the service.
         command: ziti edge create config {.name|a name for the configuration} {.type} {.json|the settings as JSON} && ziti edge update service {.service} -c {.name|a name for the configuration}
         warning: "`-c` replaces the service's entire config list. Include its other configs, or they will be detached."
 
@@ -88,26 +89,26 @@ signatures:
       - cause: An administrator or a script deleted the router.
         check: run `ziti fabric stream events --entity-change` to see who makes future changes.
     steps:
-      - do: If the deletion was intentional, stop the router process so that it stops retrying.
-      - do: If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled.
+      - repair: If the deletion was intentional, stop the router process so that it stops retrying.
+      - repair: If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled.
         command: ziti edge create edge-router {.name|a name for the router} -a {.attributes} -o {.file|a name for the token file}.jwt
         warning: >-
           the router gets a new ID and loses access granted by policies that reference it directly. Update those
           policies and recreate its manually created terminators.
-      - do: Back up the router's directory, including its certificates and key.
+      - repair: Back up the router's directory, including its certificates and key.
         command: '@back-up-router'
         run-on: the router's host
-      - do: Enroll the router with the new JWT.
+      - repair: Enroll the router with the new JWT.
         command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
+      - repair: Restore ownership of the files to the service account and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-      - do: Stream entity change events to identify who makes future changes.
+      - repair: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
     see-also: The controller rejects each of the router's reconnect attempts.
 
@@ -129,9 +130,10 @@ signatures:
       - cause: An administrator disabled the router.
         check: run `ziti edge list edge-routers 'id="ID"' -j`.
     steps:
-      - do: Find out who disabled the router and why.
-      - do: If the change was a mistake, enable the router. It reconnects automatically.
+      - investigate: Find out who disabled the router and why.
+      - repair: If the change was a mistake, enable the router. It reconnects automatically.
         command: ziti fabric update router {routerId} --disabled=false
+        risky: true # REVIEW
 
   - id: tunneling-router-without-identity
     title: Tunneler-enabled router is missing its identity
@@ -148,16 +150,16 @@ signatures:
       - cause: The identity was deleted from the database.
         check: run `ziti edge list identities 'id="ROUTERID"'`.
     steps:
-      - do: Find the tunneler-enabled router that has no identity with the same ID.
+      - check: Find the tunneler-enabled router that has no identity with the same ID.
         command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'type="Router" limit none'
-      - do: Check for another identity with the router's name, and rename it if there is one.
+      - check: Check for another identity with the router's name, and rename it if there is one.
         command: ziti edge list identities 'name="{.routername|the router name}"'
-      - do: Disable and re-enable the router's tunneler to recreate the identity.
+      - repair: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
         warning: on a router that has its identity, this deletes the identity's attributes and policy references.
-      - do: Restore the identity's role attributes and its direct policy references.
+      - repair: Restore the identity's role attributes and its direct policy references.
         command: ziti edge update identity {.routername|the router name} -a {.attributes}
-      - do: Restart the router at a quiet time. It keeps serving other clients until then.
+      - repair: Restart the router at a quiet time. It keeps serving other clients until then.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
@@ -205,20 +207,21 @@ signatures:
         if: {text: [must be unique]}
       - cause: The leader had no certificate for that peer.
         if: {text: [no server certificate provided]}
+      - {id: name-must-unique, if: {text: [name must be unique]}}
     steps:
-      - do: Check that the cluster has a leader and that all controllers run the same version.
+      - check: Check that the cluster has a leader and that all controllers run the same version.
         command: '@cluster list'
         run-on: the controller's host
-      - do: If the versions differ, finish the upgrade. The cluster is read-only until then.
-      - do: >-
+      - repair: If the versions differ, finish the upgrade. The cluster is read-only until then.
+      - repair: >-
           Reissue one of the two controllers' server certificates with a unique common name (`--server-name`), keeping
           the same CA, SANs and SPIFFE ID.
         run-on: one of the two hosts
         warning: >-
           back up the old certificate and key. This needs a restart: restart one controller at a time, and only while
           there is a leader, to preserve quorum.
-        if: {text: [name must be unique]}
-      - do: If a controller's certificate was renewed, restart that controller so that its peers learn the new one.
+        for: name-must-unique
+      - repair: If a controller's certificate was renewed, restart that controller so that its peers learn the new one.
         command: '@restart ziti-controller'
         run-on: the host of that controller
         warning: >-
@@ -248,7 +251,7 @@ signatures:
       - unable to batch delete invalid terminators # controller/model/terminator_manager.go, from 0.31.1
     meaning: '`ziti fabric validate terminators` found invalid terminators, but the batch delete failed.'
     steps:
-      - do: Check that the cluster has a leader, then rerun the validation.
+      - check: Check that the cluster has a leader, then rerun the validation.
         command: '@cluster list'
         run-on: the controller's host
 
@@ -296,7 +299,7 @@ signatures:
       - cause: The database was closed, as during a shutdown or a snapshot install.
         confirmed-by: [database not open]
     steps:
-      - do: If the router still exists and the controller has not restarted since, repeat the change.
+      - repair: If the router still exists and the controller has not restarted since, repeat the change.
     samples:
       match: ['{"error":"database not open","routerId":"ra","level":"error","msg":"failed to read router for cache update","time":"2026-04-02T08:00:00.000Z"}']
 
@@ -317,10 +320,10 @@ signatures:
       - cause: The connection was inbound from the peer.
         check: the message appears once, after a join or a leader change.
     steps:
-      - do: Check that the peer appears in the controller list.
+      - check: Check that the peer appears in the controller list.
         command: ziti fabric list controllers
         versions: '>=1.4'
-      - do: If clients still do not discover the peer, restart it.
+      - repair: If clients still do not discover the peer, restart it.
         command: '@restart ziti-controller'
         run-on: the host of that controller
         warning: >-

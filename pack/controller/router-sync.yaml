@@ -27,9 +27,9 @@ signatures:
       - cause: The network is slow or the router is overloaded.
         check: '`queuing again` repeats for the same `routerName`.'
     steps:
-      - do: Check whether the router is now online.
+      - check: Check whether the router is now online.
         command: ziti edge list edge-routers 'name="{routerName}"'
-      - do: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
+      - check: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
     see-also: The router logs `{quote:server-hello}` once it has connected.
@@ -55,9 +55,9 @@ signatures:
       - cause: The router reconnected several times in quick succession.
         check: look for nearby `disconnect event` messages for the same router.
     steps:
-      - do: Compare the router's edge status with its fabric status.
+      - check: Compare the router's edge status with its fabric status.
         command: ziti edge list edge-routers 'id="{routerId}"'; ziti fabric list routers 'id="{routerId}"'
-      - do: >-
+      - repair: >-
           If the router stays offline in the edge list but connected in the fabric list for several minutes, restart
           it.
         command: '@restart ziti-router'
@@ -85,13 +85,13 @@ signatures:
       - cause: A controller bug was triggered, often by one router's data or version.
         check: read the runtime error and stack trace in the message.
     steps:
-      - do: Save the error and stack trace for a bug report.
+      - repair: Save the error and stack trace for a bug report.
         run-on: the controller's host
-      - do: Restart the router at a quiet time to force a full sync.
+      - repair: Restart the router at a quiet time to force a full sync.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
-      - do: If the panic recurs, report it with the stack trace and both the router and controller versions.
+      - prevent: If the panic recurs, report it with the stack trace and both the router and controller versions.
 
   - id: router-rules-not-sent
     aliases: [rdm-send-failed, router-model-unsent]
@@ -118,17 +118,17 @@ signatures:
       - cause: The control channel dropped.
         check: look for `disconnected` with the same `routerId`.
     steps:
-      - do: Validate the router data model. If no differences are listed, no action is needed.
+      - check: Validate the router data model. If no differences are listed, no action is needed.
         command: ziti fabric validate router-data-model 'id="{routerId}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         versions: '>=1.1.8'
-      - do: If only the router differs, resync it from the controller.
+      - repair: If only the router differs, resync it from the controller.
         command: ziti fabric validate router-data-model 'id="{routerId}"' --fix
         warning: >-
           do not run this if a controller is also listed; the router would copy its incorrect state. See
           `change-not-passed-to-routers`.
         versions: '>=1.3'
-      - do: If the message keeps recurring, check the router's connection to the controller.
+      - check: If the message keeps recurring, check the router's connection to the controller.
         run-on: the router's host
 
   - id: router-session-list-not-sent
@@ -157,9 +157,9 @@ signatures:
       - cause: The API session had just ended, which is harmless.
         if: {text: [not found]}
     steps:
-      - do: Check that the router is online. It resyncs API sessions when it reconnects.
+      - check: Check that the router is online. It resyncs API sessions when it reconnects.
         command: ziti edge list edge-routers 'id="{routerId}"'
-      - do: If the router is online but rejects a client, re-authenticate that client.
+      - repair: If the router is online but rejects a client, re-authenticate that client.
         run-on: the device
 
   - id: change-not-passed-to-routers
@@ -185,18 +185,18 @@ signatures:
       - cause: A config or an identity's app data cannot be serialized as JSON.
         if: {text: [unable to marshal config json, Failed to marshal app data]}
     steps:
-      - do: Check whether the controller's router data model differs from its database. The filter skips all routers.
+      - check: Check whether the controller's router data model differs from its database. The filter skips all routers.
         command: ziti fabric validate router-data-model 'id="none"'
         versions: '>=1.1.8'
-      - do: If the changed entity still exists, make a small edit to it, so that it is published again.
-      - do: If the controller still differs, restart it to rebuild the router data model.
+      - repair: If the changed entity still exists, make a small edit to it, so that it is published again.
+      - repair: If the controller still differs, restart it to rebuild the router data model.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
           authentication and new connections, so restart one controller at a time.
         impact: stop
-      - do: Once the controller is correct, validate the routers and resync those that differ.
+      - check: Once the controller is correct, validate the routers and resync those that differ.
         command: zlog rules show router-rules-not-sent
 
   - id: router-data-not-built
@@ -217,22 +217,23 @@ signatures:
         check: '`error` identifies the same record at every startup.'
         if: {text: [could not build initial data model]}
     steps:
-      - do: Check whether the database's disk is full or read-only.
+      - check: Check whether the database's disk is full or read-only.
         command: df -h; ls -l {.dbfile|the database file}
         run-on: the controller's host
-      - do: If so, free space or restore write access, then start the controller.
+      - repair: If so, free space or restore write access, then start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
         warning: do not free space by deleting files in the controller's data directory; that would lose data.
-      - do: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
+      - repair: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete anything or copy data from another controller yet; you could lose data.
         impact: stop
-      - do: 'Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.'
+      - repair: >-
+          Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.
         command: sudo cp -aH {.dbfile|the database file} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
-      - do: Report the `error` to the OpenZiti maintainers before changing anything.
+      - prevent: Report the `error` to the OpenZiti maintainers before changing anything.
         warning: restoring an older backup discards every change made since.
 
   - id: link-partner-not-verified
@@ -254,14 +255,14 @@ signatures:
       - cause: The peer is an unknown or cloned router.
         check: look up the logged `routerId`.
     steps:
-      - do: Wait a minute for any certificate renewal to propagate.
-        assumes: just-began
-      - do: If failures continue, look up the router's registered fingerprint.
+      - repair: Wait a minute for any certificate renewal to propagate.
+        for: just-began
+      - check: If failures continue, look up the router's registered fingerprint.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
-      - do: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
+      - check: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
         run-on: that router's host
-      - do: >-
+      - repair: >-
           If they differ, restore the router's correct certificate. If you do not recognize the router, find out who
           owns its host.
         command: zlog rules show router-fp-mismatch
@@ -296,27 +297,28 @@ signatures:
           The controller cannot sign or store the certificate because of its signing key, its database or a missing
           leader.
         check: read `error`.
-      - cause: The router was renewed or re-enrolled after this control channel opened with its previous certificate.
+      - id: not-found-by
+        cause: The router was renewed or re-enrolled after this control channel opened with its previous certificate.
         if: {text: [not found by fingerprint]}
       - cause: The control channel closed before the new certificates were sent.
         if: {text: [failed to send enrollment certificate response]}
     steps:
-      - do: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
+      - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
         command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
         run-on: the router's host
-        if: {text: [not found by fingerprint]}
-      - do: If they match, restart the router. Otherwise, see `zlog rules show router-fp-mismatch`.
+        for: not-found-by
+      - repair: If they match, restart the router. Otherwise, see `zlog rules show router-fp-mismatch`.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and locks it out if the fingerprints differ.
-        if: {text: [not found by fingerprint]}
-      - do: Check when the current certificate expires.
+        for: not-found-by
+      - check: Check when the current certificate expires.
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
         run-on: the router's host
-      - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
+      - repair: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Wait for `{quote:router-renewed}`. The router retries only in the certificate's last week.
+      - repair: Wait for `{quote:router-renewed}`. The router retries only in the certificate's last week.
         run-on: the router's host
         warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
     see-also: The router logs `could not extend enrollment` or `error during enrollment extension…`.
@@ -338,13 +340,14 @@ signatures:
       - cause: The control channel closed during the renewal.
         check: look for `disconnected` at the same time, which gives the `routerId`.
     steps:
-      - do: Check whether a router has been rejected since.
+      - investigate: Check whether a router has been rejected since.
         command: "@log-recent ziti-controller 1h | grep 'incorrect fingerprint'"
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If so, re-enroll that router as described in `zlog rules show router-fp-mismatch`. Otherwise, the router
           retries the renewal automatically.
         warning: re-enrolling invalidates the router's certificates, so confirm that you have the right router.
+        risky: true # REVIEW
     samples:
       match: ['{"level":"error","msg":"could not send enrollment verification response, channel error: channel closed","time":"2026-04-02T08:00:00.000Z"}']
 
@@ -368,9 +371,9 @@ signatures:
       - cause: The router's control channel is slow or has just dropped.
         check: look for `disconnected` or `heartbeat not received in time` in the controller's log.
     steps:
-      - do: Wait a minute for the controller to retry.
-        assumes: just-began
-      - do: If the message persists, check that the router is online.
+      - repair: Wait a minute for the controller to retry.
+        for: just-began
+      - check: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
     see-also: Dials that have no other path fail with `can't route from A -> B`.
 
@@ -391,10 +394,10 @@ signatures:
       - cause: The cluster has no leader or is read-only.
         confirmed-by: [no leader, readonly state]
     steps:
-      - do: Check that the cluster has a leader.
+      - check: Check that the cluster has a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Once a leader is elected, rerun any quiesce, dequiesce or decommission command that failed.
+      - repair: Once a leader is elected, rerun any quiesce, dequiesce or decommission command that failed.
 
   - id: client-activity-not-recorded
     title: Controller failed to record API session activity
@@ -420,7 +423,7 @@ signatures:
       - cause: The database is closed, as during a snapshot install, or is failing.
         check: read `error` and the controller's other errors.
     steps:
-      - do: Find the first database error in the log, and fix its cause.
+      - check: Find the first database error in the log, and fix its cause.
         command: '@log-recent ziti-controller 1h'
         run-on: the controller's host
 
@@ -452,6 +455,6 @@ signatures:
         check: the `service` field identifies it.
         if: {text: [failed to parse config data]}
     steps:
-      - do: Fix the cause shown in `error`.
-      - do: If the message names a service, inspect its configs.
+      - repair: Fix the cause shown in `error`.
+      - check: If the message names a service, inspect its configs.
         command: ziti edge list service configs {service}

@@ -18,10 +18,10 @@ signatures:
       - cause: The database is rejecting writes or, for MFA enrollment, the cluster has no leader.
         check: read the error at the end of the message.
     steps:
-      - do: Fix the logged error. In a cluster, check that there is a leader.
+      - repair: Fix the logged error. In a cluster, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
-      - do: Submit a new TOTP code.
+      - repair: Submit a new TOTP code.
         run-on: the device
 
   - id: session-not-usable-after-login
@@ -40,9 +40,9 @@ signatures:
       - cause: The database is failing.
         check: read `cause`, and look for other database errors.
     steps:
-      - do: Re-authenticate, in case the API session was deleted at that moment.
+      - repair: Re-authenticate, in case the API session was deleted at that moment.
         run-on: the device
-      - do: If the error recurs, check the database's disk.
+      - check: If the error recurs, check the database's disk.
         command: df -h; journalctl -k --since -1h
         run-on: the controller's host
 
@@ -67,10 +67,10 @@ signatures:
       - cause: The database is closed or rejecting writes.
         check: read `error` or the end of the message.
     steps:
-      - do: Check disk space and file permissions. The cleanup is local and needs no leader.
+      - check: Check disk space and file permissions. The cleanup is local and needs no leader.
         command: df -h
         run-on: the controller's host
-      - do: Restore write access to the database. The next cleanup removes the expired sessions.
+      - repair: Restore write access to the database. The next cleanup removes the expired sessions.
 
   - id: session-without-routers
     title: Controller could not list edge routers for a session
@@ -85,11 +85,11 @@ signatures:
       - cause: A database read failed.
         check: read the error at the end of the message.
     steps:
-      - do: Read the database error at the end of the message.
-      - do: Check the database's disk.
+      - investigate: Read the database error at the end of the message.
+      - investigate: Check the database's disk.
         command: df -h; journalctl -k --since -1h
         run-on: the controller's host
-      - do: Retry the dial from the client.
+      - repair: Retry the dial from the client.
 
   - id: posture-os-version-unreadable
     title: Posture check cannot parse a device's OS version
@@ -106,13 +106,14 @@ signatures:
       - cause: The client reports a two-part version or one with leading zeros, such as `22.04.1`.
         check: compare the logged version with `os` in `GET /edge/management/v1/identities/ID/posture-data`.
     steps:
-      - do: Find the identities that report the logged version. For Go SDK clients, read their posture data instead.
+      - check: Find the identities that report the logged version. For Go SDK clients, read their posture data instead.
         command: ziti edge list identities -j 'limit none' | jq -r '.data[] | select(.envInfo.osRelease=="{.version}") | .name'
-      - do: Create a separate service policy for those devices with a different posture check.
+      - repair: Create a separate service policy for those devices with a different posture check.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services|a role attribute of the services}' --identity-roles '#{.devices|a role attribute of only those identities}' --posture-check-roles '@{.check|the name of that posture check}'
         warning: >-
           those devices then bypass the original policy's checks. Do not remove the version from the existing check,
           which would allow any version on every device it covers.
+        risky: true # REVIEW
     see-also: >-
       The message names no device and repeats for the life of the session. Ordinary posture failures are not logged;
       see `GET …/identities/ID/failed-service-requests`. Routers evaluate posture for OIDC clients.
@@ -132,9 +133,9 @@ signatures:
       - cause: The check was saved before the API began validating constraints.
         check: find the logged constraint in `ziti edge list posture-checks`.
     steps:
-      - do: Find the posture check with the logged constraint, and note every OS and version it allows.
+      - check: Find the posture check with the logged constraint, and note every OS and version it allows.
         command: ziti edge list posture-checks -j 'limit none'
-      - do: Set the corrected OS list, in a form such as `Windows:>=10.0.19041,Linux`.
+      - repair: Set the corrected OS list, in a form such as `Windows:>=10.0.19041,Linux`.
         command: ziti edge update posture-check os {.name} -o "${OS_LIST:?every allowed OS with its constraints}"
         warning: >-
           this replaces the entire OS list. Devices lose access if their OS is omitted or fails the corrected
@@ -157,18 +158,19 @@ signatures:
     retried: {}
     meaning: Devices that no longer pass a posture check kept their sessions during this enforcement run.
     causes:
-      - cause: The session had already ended.
+      - id: not-found
+        cause: The session had already ended.
         if: {text: [not found]}
       - cause: The database is closed or rejecting writes.
       - cause: The controller hit a bug.
         confirmed-by: [nil pointer]
     steps:
-      - do: 'Ignore this message: the session no longer exists.'
-        if: {text: [not found]}
-      - do: Check for free disk space, and free some if the database volume is full.
+      - repair: 'Ignore this message: the session no longer exists.'
+        for: not-found
+      - check: Check for free disk space, and free some if the database volume is full.
         command: df -h
         run-on: the controller's host
-      - do: If the message contains a Go runtime error, report it with the controller version.
+      - prevent: If the message contains a Go runtime error, report it with the controller version.
 
   - id: mfa-prompt-checks-not-read
     title: Controller could not read MFA posture checks after a wake or unlock
@@ -192,10 +194,10 @@ signatures:
       - cause: The database is closed or unreadable.
         check: read `error` or the end of the message.
     steps:
-      - do: Find the first database error in the log, and fix its cause.
+      - check: Find the first database error in the log, and fix its cause.
         command: '@log-recent ziti-controller 1h'
         run-on: the controller's host
-      - do: Submit a new TOTP code.
+      - repair: Submit a new TOTP code.
         run-on: the device
     samples:
       match: ['{"error":"database not open","level":"error","msg":"error querying for onWake/onUnlock posture by id","time":"2026-04-02T08:00:00.000Z"}']
@@ -215,21 +217,22 @@ signatures:
       - cause: The check was written manually or by an old version.
         check: run `ziti edge list posture-checks -j`.
     steps:
-      - do: Find the check with the invalid `semantic`, and note its processes, hashes, signers and role attributes.
+      - check: Find the check with the invalid `semantic`, and note its processes, hashes, signers and role attributes.
         command: ziti edge list posture-checks -j 'limit none'
-      - do: >-
+      - repair: >-
           Create a replacement check with those values, omitting any option that has none. In `-s` and `-f`, separate
           processes with commas and one process's values with `|`.
         warning: a process without its hashes and signers accepts any binary at that path.
         command: ziti edge create posture-check process-multi {.newname|a new name} {.semantic|AllOf or AnyOf} {.systems|the OS of each process, separated by commas} {.paths|their paths, separated by commas} -s {.hashes} -f {.signers} -a {.attributes}
-      - do: Find the service policies that reference the old check directly, and point them to the replacement.
+      - check: Find the service policies that reference the old check directly, and point them to the replacement.
         command: ziti edge list service-policies 'limit none'
         warning: "`--posture-check-roles` replaces a policy's list. Include its other checks, or they stop applying."
-      - do: Delete the invalid check.
+      - repair: Delete the invalid check.
         command: ziti edge delete posture-check {.oldid|the old ID}
         warning: >-
           update the policies first, or they will admit devices that fail the check. Do not PATCH only `semantic`: that
           clears the process list, and an empty `AllOf` always passes.
+        risky: true # REVIEW
 
   - id: mfa-code-malformed
     title: TOTP code is malformed

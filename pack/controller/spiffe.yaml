@@ -46,14 +46,14 @@ signatures:
       - cause: A `cluster` section was added to a standalone controller without reissuing its certificate.
         check: the certificate predates the move to a cluster and has no `spiffe://` URI.
     steps:
-      - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
+      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
         run-on: the controller's host
       - recipe: recipe-keep-certificates
-      - do: If there is no such certificate, look up this controller's ID in the cluster.
+      - check: If there is no such certificate, look up this controller's ID in the cluster.
         command: '@cluster list'
         run-on: another member, as root
-      - do: >-
+      - repair: >-
           Reissue the certificates with that ID, giving `--spiffe-id` the full URI if the CA has no trust domain:
         warning: >-
           use the original CA and node ID. Peers and clients trust no other CA, and the cluster rejects a different
@@ -241,13 +241,13 @@ diagnoses:
       {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>`, which a clustered
       controller needs. The controller has since started.
     remedy:
-      - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
+      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
         run-on: '{node|the rejected controller}'
         warning: >-
           back up the current one first. The restored one must match the key, and `ZITI_AUTO_RENEW_CERTS=true`
           overwrites it.
-      - do: >-
+      - repair: >-
           If there is none, reissue the certificate with `--spiffe-id controller/{node.id|ID}`, or with the full URI
           if the CA has no trust domain:
         warning: keep the same CA, SANs and controller ID, or peers will reject the new certificate.
@@ -282,13 +282,13 @@ diagnoses:
       {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
       started.
     remedy:
-      - do: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
+      - repair: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
         command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}
         run-on: the host that holds the CA
         warning: >-
           an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue
           the server certificate instead.
-      - do: Point `identity.cert` to reissued.chain.pem, and renew it yearly.
+      - repair: Point `identity.cert` to reissued.chain.pem, and renew it yearly.
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}

@@ -26,26 +26,30 @@ signatures:
         check: rule out ownership and disk space first.
         if: {text: [invalid database, checksum error, version mismatch]}
     steps:
-      - do: Check file ownership and disk space.
+      - check: Check file ownership and disk space.
         command: sudo ls -l {.datadir|the cluster.dataDir path}; df -h {.datadir|the cluster.dataDir path}
         run-on: the controller's host
-      - do: Restore the service user's ownership or free disk space, then restart the controller.
+      - repair: Restore the service user's ownership or free disk space, then restart the controller.
         command: 'sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
           its contents to free space; that loses data.
         impact: stop
-      - do: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
+      - repair: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
         command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
           `zlog rules show recipe-recover-without-quorum` instead of resetting it.
         impact: stop
-      - do: >-
+      - repair: >-
           If `raft.db` is corrupt and the other members have a leader, reset this controller and rejoin it:
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-rejoin-node
+        risky: true # REVIEW
+        for: any
     see-also: If another controller process holds the files open, startup hangs without a message.
 
   - id: upgrade-backup-failed
@@ -65,19 +69,21 @@ signatures:
       - cause: The service user cannot write to the database directory.
         check: run `ls -ld DIR`.
     steps:
-      - do: Stop the service so that it creates no more partial copies.
+      - repair: Stop the service so that it creates no more partial copies.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
-      - do: Check that the directory is writable and has room for a full copy of the database.
+      - check: Check that the directory is writable and has room for a full copy of the database.
         command: df -h {.dir|the directory}; ls -ld {.dir|the directory}; ls -lh {.dir|the directory}
         run-on: the controller's host
-      - do: If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
+      - repair: >-
+          If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
         warning: >-
           do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
           database.
-      - do: Start the controller to retry the backup and migration.
+        risky: true # REVIEW
+      - repair: Start the controller to retry the backup and migration.
         command: '@start ziti-controller'
         run-on: the controller's host
     see-also: The `snapshotting database to file` message shows the backup's path.
@@ -105,19 +111,25 @@ signatures:
       - cause: The leader's snapshot is corrupt.
         confirmed-by: [gz reader, unexpected EOF]
     steps:
-      - do: >-
+      - repair: >-
           Free disk space or fix permissions while the controller keeps running. The leader resends the snapshot
           automatically.
         command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
-      - do: Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
+      - repair: >-
+          Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
         command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: this controller's host
-      - do: 'If that message does not appear or the controller restarted before it, reset and rejoin the controller:'
+      - repair: >-
+          If that message does not appear or the controller restarted before it, reset and rejoin the controller:
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-rejoin-node
+        risky: true # REVIEW
+        for: any
 
   - id: restore-swap-failed
     title: Controller could not replace its database with a restored backup
@@ -138,20 +150,20 @@ signatures:
       - cause: File ownership is wrong, or the volume is read-only.
         check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
     steps:
-      - do: Stop the service and back up the data directory.
+      - repair: Stop the service and back up the data directory.
         command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: this controller's host
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
-      - do: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
+      - repair: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
         command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
         run-on: this controller's host
-      - do: If `ctrl-ha.db` is missing, put the old database back.
+      - repair: If `ctrl-ha.db` is missing, put the old database back.
         command: sudo mv -n {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir|the cluster.dataDir path}/ctrl-ha.db
         run-on: this controller's host
         warning: do not start the controller without `ctrl-ha.db`; it would create an empty database.
-      - do: Start the controller to retry the restore.
+      - repair: Start the controller to retry the restore.
         command: '@start ziti-controller'
         run-on: this controller's host
     samples:
@@ -177,27 +189,31 @@ signatures:
       - cause: A snapshot install failed to replace the database (`snapshot-swap-failed`).
         check: run `ls DATADIR/*.backup DATADIR/*.previous`.
     steps:
-      - do: If this controller held data before, stop it immediately.
+      - repair: If this controller held data before, stop it immediately.
         command: '@stop ziti-controller'
         run-on: this controller's host
         warning: >-
           do not delete anything, and do not run `cluster init` even though the log suggests it. Either could lose the
           cluster's data.
         impact: stop
-      - do: Back up the entire data directory.
+      - repair: Back up the entire data directory.
         command: sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: this controller's host
-      - do: >-
+      - repair: >-
           If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
           again until it has been removed:
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-rejoin-node
-      - do: If this is the only member, recover the database from the newest Raft snapshot instead.
+        risky: true # REVIEW
+        for: any
+      - repair: If this is the only member, recover the database from the newest Raft snapshot instead.
         command: zlog rules show recipe-model-from-snapshot
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
           older `ctrl-ha.db`; later changes would be lost permanently. If the controller had peers that are now gone,
           it cannot elect a leader, and `recipe-recover-without-quorum` loses the changes since the snapshot.
-      - do: >-
+      - repair: >-
           If this is the only member and a snapshot postdates the loss, instead extract the last earlier one elsewhere,
           start the controller and restore that file.
         command: zlog rules show recipe-restore-cluster
@@ -230,16 +246,17 @@ signatures:
         check: read `error`.
         if: {text: [could not check if a default admin exists, error initializing persistence]}
     steps:
-      - do: Read `error` or `cause`, and correct any file or setting that it names.
+      - check: Read `error` or `cause`, and correct any file or setting that it names.
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
-      - do: If it names neither, stop the controller and back up its data unchanged.
+      - repair: If it names neither, stop the controller and back up its data unchanged.
         command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
-      - do: Report the message and stack trace at https://github.com/openziti/ziti/issues.
-      - do: Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
+      - prevent: Report the message and stack trace at https://github.com/openziti/ziti/issues.
+      - investigate: >-
+          Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
         command: "@log ziti-controller | grep 'Migrated'"
         run-on: the controller's host
         warning: >-
@@ -264,15 +281,15 @@ signatures:
       - cause: The controller is already a member, and too few of the other voters are running.
         check: look for `error dialing peer`.
     steps:
-      - do: >-
+      - repair: >-
           If this controller should join an existing cluster, remove `db:` from its configuration. The 1.x Linux
           package then needs the override in `package-check-refuses-clustered`.
         run-on: the controller's host
-      - do: If it is the first member of a new or restored cluster, set `raft.minClusterSize` to 1.
+      - repair: If it is the first member of a new or restored cluster, set `raft.minClusterSize` to 1.
         run-on: the controller's host
         warning: do not do this on any other member. It would bootstrap a second cluster.
       - recipe: recipe-start
-      - do: If it is already a member, start the other voters and repeat the import once there is a leader.
+      - repair: If it is already a member, start the other voters and repeat the import once there is a leader.
         command: zlog rules show recipe-restore-cluster
         warning: this replaces the data on every member.
     samples:

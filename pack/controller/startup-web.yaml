@@ -36,10 +36,10 @@ signatures:
         check: run `df -h` on the data directory.
         if: {text: [no space left on device]}
     steps:
-      - do: Find the setting, file or certificate named after the error's last colon.
+      - investigate: Find the setting, file or certificate named after the error's last colon.
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
-      - do: Correct it and restart the controller.
+      - repair: Correct it and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: do not delete or replace data to make the controller start. Data is rarely the cause.
@@ -69,24 +69,25 @@ signatures:
       - cause: An administrator created a config type with this name before the upgrade.
         check: run `ziti edge list config-types` on the previous version.
         confirmed-by: [already exists with id]
+      - {id: config-type-l2, if: {text: [config type 'l2.]}}
     steps:
-      - do: Reinstall the previous version and start the controller.
+      - repair: Reinstall the previous version and start the controller.
         run-on: the controller's host
         warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
-      - do: >-
+      - repair: >-
           Check the log for `Unsupported edge datastore version`. If it appears, stop the controller, move the database
           file aside, copy its snapshot `FILE-YYYYMMDD-HHMMSS` into its place with `cp -a`, and start the controller.
         run-on: the controller's host
-        if: {text: ["config type 'l2."]}
         warning: >-
           use the snapshot logged just before this upgrade's `Migrated` message. Older ones lose the changes made
           since, and newer ones are already migrated.
-      - do: Rename the conflicting config type. Its configs are preserved.
+        for: config-type-l2
+      - repair: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {type|the type name} -n {type|the type name}-old
         warning: applications that request this type by its old name will no longer receive its configs.
-      - do: Repeat the upgrade.
+      - repair: Repeat the upgrade.
         run-on: the controller's host
     see-also: >-
       The error appears after `edge datastore migrations failed` in `unable to create fabric controller`. A conflict
@@ -106,7 +107,8 @@ signatures:
       The listener for a `web` entry failed to bind. In 2.0 and later, the controller then panics with `invalid memory
       address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
     causes:
-      - cause: Another process, often a second controller, is using the port.
+      - id: address-already-in
+        cause: Another process, often a second controller, is using the port.
         check: find the process with `sudo ss -ltnp 'sport = :1280'` and its service with `systemctl status PID`.
         if: {text: [address already in use]}
       - cause: >-
@@ -122,27 +124,29 @@ signatures:
       - cause: The service lacks permission to bind a port below 1024.
         check: run `systemctl show ziti-controller -p AmbientCapabilities`.
         if: {text: [permission denied]}
+      - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
     steps:
-      - do: Find the process listening on the `interface` port, usually 1280.
+      - check: Find the process listening on the `interface` port, usually 1280.
         command: '@show-port {.port}'
         run-on: the controller's host
-      - do: If it is another controller, determine which one has the correct config and data before stopping either.
+      - check: If it is another controller, determine which one has the correct config and data before stopping either.
         command: '@status {.pid|the process ID}'
         run-on: the controller's host
         warning: stopping the wrong controller takes down the working network.
-      - do: >-
+      - repair: >-
           If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
           panic is only a side effect.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
-      - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
+      - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
         run-on: the controller's host
-        if: {not-text: [address already in use, cannot assign requested address]}
         warning: any other listeners of this controller are unavailable during the restart.
         impact: stop
+        for: [not address-already-in or cannot-assign-requested, any]
+        risky: true # REVIEW
     see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
       starting server NAME: error listening: …` and keep running without that API.
@@ -162,13 +166,15 @@ signatures:
         check: run `systemctl show UNIT -p User -p AmbientCapabilities`.
         confirmed-by: [permission denied]
     steps:
-      - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+      - repair: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit {unit,.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
-      - do: Start the service.
+        risky: true # REVIEW
+        for: any
+      - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
-      - do: On a new installation, you can use port 1024 or higher instead.
+      - repair: On a new installation, you can use port 1024 or higher instead.
         warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
 
   - id: web-protocol-twice
@@ -187,10 +193,10 @@ signatures:
       - cause: Two `web` bind points, or two listeners of a router, have the same address.
         check: compare `interface`, `bind` and `address` in the config file.
     steps:
-      - do: Find the duplicate addresses.
+      - check: Find the duplicate addresses.
         command: sudo grep -nE '(interface|bind|address):' {.config|the configuration file}
         run-on: '{.at|the affected host}'
-      - do: Merge the two entries, or move the newer one to another port, then restart the service.
+      - repair: Merge the two entries, or move the newer one to another port, then restart the service.
         run-on: in the configuration
         warning: do not change a port that routers and clients already use; they would lose connectivity.
     see-also: In 2.0 and later, a nil pointer panic follows (`web-port-not-opened`).
@@ -221,23 +227,23 @@ signatures:
       - cause: The controller was upgraded from a version before 1.4, which skipped this check.
         check: the config file has not changed.
     steps:
-      - do: List the certificate's SANs.
+      - check: List the certificate's SANs.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           If clients use one of those names, set `address` to it, and `edge.api.address` if it has the same value. Then
           start the controller.
         run-on: in the configuration
         warning: enrolled clients keep dialing their current name, and stay locked out unless the certificate has it.
-      - do: If you need the new name instead, back up the current certificate.
+      - repair: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           With an image or the 1.x package, set `ZITI_AUTO_RENEW_CERTS=false`, or the next startup may overwrite the
           new certificate.
         run-on: the controller's host
         warning: you must then renew the certificates yourself within a year, or clients will reject the controller.
-      - do: >-
+      - repair: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller. Set `IP_ADDRESSES` if it needs IP SANs.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip "${IP_ADDRESSES-}" --allow-overwrite
@@ -245,7 +251,7 @@ signatures:
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
-      - do: >-
+      - repair: >-
           If the package renews the certificate monthly, add the new name to the renewal service so that it is not
           dropped.
         command: sudo systemctl edit --full ziti-controller-cert-renewal.service
@@ -274,7 +280,8 @@ signatures:
     capture: {unit: {shared: crashed-unit}}
     meaning: The controller or router exits because it cannot load an entry in the `web` section.
     causes:
-      - cause: An entry with its own `identity` section needs `cert` and `key` as well as the server certificate.
+      - id: error-parsing-identity
+        cause: An entry with its own `identity` section needs `cert` and `key` as well as the server certificate.
         if: {text: ['error parsing identity: required configuration value']}
       - cause: The binding is misspelled, or this version does not support it.
         check: compare with the output of this version's `ziti create config controller`.
@@ -291,16 +298,16 @@ signatures:
           An address is not HOST:PORT, a timeout has no unit, a TLS version is invalid, or the indentation is wrong.
         check: read the end of the error.
     steps:
-      - do: Add the key that the error names to that entry's `identity` section.
+      - repair: Add the key that the error names to that entry's `identity` section.
         run-on: '{.at|the affected host}'
-        if: {text: ['error parsing identity: required configuration value']}
-      - do: Correct the entry with the logged binding or index (counted from 0).
+        for: error-parsing-identity
+      - repair: Correct the entry with the logged binding or index (counted from 0).
         run-on: '{.at|the affected host}'
-        if: {not-text: ['error parsing identity: required configuration value']}
-      - do: Start the service.
+        for: not error-parsing-identity
+      - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
-        always: true
+        for: any
 
   - id: config-value-unreadable
     aliases: [router-config-value-unusable]
@@ -372,9 +379,9 @@ signatures:
       - cause: The value is out of range.
         check: the error states the limit.
     steps:
-      - do: Add or correct the value, or remove an optional setting to use its default.
+      - repair: Add or correct the value, or remove an optional setting to use its default.
         run-on: '{.at|the affected host}'
-      - do: Start the service.
+      - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
     see-also: >-
@@ -399,12 +406,12 @@ signatures:
       - cause: 'The `v: 3` line was removed, indented or set to another number.'
         check: run `grep -n "v:" FILE`.
     steps:
-      - do: Inspect the start of the file.
+      - check: Inspect the start of the file.
         command: head {.file|the configuration file}
         run-on: '{.at|the affected host}'
-      - do: If it is the wrong file, pass the correct config path.
-      - do: If it is truncated, restore it from a backup.
-      - do: 'If only the version is missing or mistyped, set an unindented `v: 3` at the top.'
+      - repair: If it is the wrong file, pass the correct config path.
+      - repair: If it is truncated, restore it from a backup.
+      - repair: 'If only the version is missing or mistyped, set an unindented `v: 3` at the top.'
 
   - id: enrollment-signer-not-loaded
     title: Controller cannot load its enrollment signing certificate
@@ -430,12 +437,12 @@ signatures:
       - cause: The path has a `file:` or `pem:` prefix, which `cert` and `ca` do not support.
         check: look for the prefix under `signingCert`.
     steps:
-      - do: Check that the file exists and is readable.
+      - check: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
         run-on: the controller's host
-      - do: Set absolute paths that the service user can read, then restart the controller.
+      - repair: Set absolute paths that the service user can read, then restart the controller.
         run-on: in `edge.enrollment.signingCert`
-      - do: If the files are missing, restore them from a backup.
+      - repair: If the files are missing, restore them from a backup.
         warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
 
   - id: controller-ca-file-unreadable
@@ -454,7 +461,7 @@ signatures:
       - cause: '`identity.ca` has an unsupported `file:` or `pem:` prefix.'
         check: the prefix appears in the logged path.
     steps:
-      - do: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
+      - repair: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
 
@@ -474,10 +481,10 @@ signatures:
       - cause: The key is Ed25519, or uses a curve other than P-256, P-384 or P-521.
         check: run `openssl x509 -noout -text -in SERVER_CERT | grep -A2 "Public Key Algorithm"`.
     steps:
-      - do: Check the key type. RSA, P-256, P-384 and P-521 are supported.
+      - check: Check the key type. RSA, P-256, P-384 and P-521 are supported.
         command: openssl x509 -noout -text -in {.server-cert|the server certificate} | grep -A2 "Public Key Algorithm"
         run-on: the controller's host
-      - do: >-
+      - repair: >-
           Issue a server certificate with a new RSA key and the same SANs, using a new file name to preserve the old
           pair. Set `IP_ADDRESSES` if it has IP SANs.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip "${IP_ADDRESSES-}"
@@ -485,7 +492,7 @@ signatures:
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
-      - do: >-
+      - repair: >-
           Set `server_cert` to the new chain file and `server_key` to its key in each `identity` that has the old
           certificate, including under `web`. Make them readable by the service user, and start the controller.
         command: '@start ziti-controller'

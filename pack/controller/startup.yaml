@@ -83,14 +83,14 @@ signatures:
       - cause: No leader was elected within ten seconds of the bootstrap.
         if: {text: [did not bootstrap in time]}
     steps:
-      - do: If this controller should join an existing cluster, remove `db:`. Otherwise, fix the error and restart.
+      - repair: If this controller should join an existing cluster, remove `db:`. Otherwise, fix the error and restart.
         warning: >-
           a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a
           cluster that is in use.
-      - do: >-
+      - repair: >-
           Remove `db:` once the migration succeeds. The 1.x Linux package then needs the override in
           `package-check-refuses-clustered`.
-      - do: If the new cluster starts without the data, import the standalone database.
+      - repair: If the new cluster starts without the data, import the standalone database.
         command: zlog rules show recipe-restore-cluster
         warning: this replaces the data on every member.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]

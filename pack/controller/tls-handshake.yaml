@@ -51,13 +51,15 @@ signatures:
       - '`identity.cert` does not match `identity.key`, so all outbound connections fail.'
       - '`identity.server_cert` needs its own `identity.server_key`, so only inbound connections fail.'
     steps:
-      - do: Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`.
-      - do: >-
+      - check: Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`.
+      - repair: >-
           If they differ, pair each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and
           restart the process.
-      - do: If no key matches, reissue the controller's certificate. For a router or an identity, re-enroll instead.
+      - repair: If no key matches, reissue the controller's certificate. For a router or an identity, re-enroll instead.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        risky: true # REVIEW
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -193,13 +195,14 @@ diagnoses:
     summary: Clients repeatedly abort the TLS handshake after receiving {node}'s certificate.
     cause: It may be expired, issued by a different CA or missing a SAN. Only the clients' logs show which.
     remedy:
-      - do: Check the certificate's SANs, validity dates and issuer.
+      - check: Check the certificate's SANs, validity dates and issuer.
         command: openssl s_client -connect "${ADDRESS:?the HOST:PORT that clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName
         run-on: '{node}'
-      - do: If it is expired or missing a SAN, reissue it. For a router, re-enroll instead.
+      - repair: If it is expired or missing a SAN, reissue it. For a router, re-enroll instead.
         command: zlog rules show recipe-controller-certificate
         warning: do not change the CA; every router and client would need re-enrollment.
-      - do: If the certificate is valid, read the log of a client whose address appears in `remote`.
+        risky: true # REVIEW
+      - check: If the certificate is valid, read the log of a client whose address appears in `remote`.
     confirm:
       - command: ziti edge login
         expect: an `x509` error

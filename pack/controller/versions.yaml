@@ -25,10 +25,10 @@ signatures:
       - cause: An upgrade is in progress or skipped a controller.
         check: see the `Version` column of `ziti agent cluster list`.
     steps:
-      - do: Find the controllers that run an older version.
+      - check: Find the controllers that run an older version.
         command: '@cluster list'
         run-on: a controller's host, as root
-      - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
+      - prevent: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
@@ -103,10 +103,12 @@ signatures:
     causes:
       - One controller runs a version before 1.2.1, as the `VERSION` column of `ziti agent cluster list` shows.
     steps:
-      - do: Upgrade the older controller to the newest version in the cluster.
-      - do: If the upgraded controller still does not replicate, reset it and rejoin it.
+      - prevent: Upgrade the older controller to the newest version in the cluster.
+      - repair: If the upgraded controller still does not replicate, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'
@@ -131,19 +133,19 @@ diagnoses:
       {node} was read-only while {entered.peer|a peer} ran a different version, so it could accept no writes, such as
       new terminators.
     remedy:
-      - do: Back up the database.
+      - repair: Back up the database.
         command: '@controller snapshot-db'
         run-on: any member, as root
-      - do: >-
+      - repair: >-
           Upgrade {behind|each controller that is behind} to {newest-version|the newest version in `ziti agent cluster
           list`}, one at a time. Writes resume automatically.
         warning: do not downgrade; an older version may not read the newer data.
         impact: stop
         member: '{.another}'
-    after-recovery:
-      - do: Confirm that every controller runs the same version, and upgrade any that is behind.
+      - investigate: Confirm that every controller runs the same version, and upgrade any that is behind.
         command: '@cluster list'
         run-on: the leader, as root
+        for: resolved
     confirm:
       - command: '@cluster list'
         expect: different values in the `VERSION` column
@@ -183,7 +185,7 @@ diagnoses:
     summary: '{node} was upgraded from {old.version} to {new.version}.'
     cause: The cluster is read-only for as long as the versions of its controllers differ.
     remedy:
-      - do: Confirm that every controller runs the same version.
+      - confirm: Confirm that every controller runs the same version.
     confirm:
       - command: '@cluster list'
         expect: the same version on all members
@@ -251,21 +253,23 @@ diagnoses:
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
-      - do: Find the controllers that run a version before 1.2.1.
+      - check: Find the controllers that run a version before 1.2.1.
         command: '@cluster list'
         run-on: any member, as root
-      - do: Install the newest version in the cluster.
+      - repair: Install the newest version in the cluster.
         run-on: each of those controllers
         warning: do not downgrade the newer controllers; an older version may not read their data.
-      - do: Restart the service. The controller catches up automatically.
+      - repair: Restart the service. The controller catches up automatically.
         command: '@restart ziti-controller'
         run-on: each of those controllers in turn
         warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{.another}'
-      - do: If one is still not connected after a few minutes, reset it and rejoin it.
+      - repair: If one is still not connected after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-agent
     confirm:
       - command: '@cluster list'

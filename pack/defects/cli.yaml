@@ -14,7 +14,7 @@ signatures:
     bug: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0], conclusive: false}
     meaning: Every `ziti` command crashes at startup, before doing any work.
     steps:
-      - do: Upgrade the `ziti` CLI on the affected Mac to 1.5.13, 1.6.15, 2.0.0 or a later patch release.
+      - prevent: Upgrade the `ziti` CLI on the affected Mac to 1.5.13, 1.6.15, 2.0.0 or a later patch release.
 
   - id: defect-ziti-4185
     title: ziti login fails with 404 when OIDC is on a separate listener
@@ -28,7 +28,7 @@ signatures:
       The CLI needs `edge-oidc` and `edge-management` at one address, but the controller serves them on different
       listeners.
     steps:
-      - do: >-
+      - investigate: >-
           List the `edge-oidc` binding on both the `edge-management` and `edge-client` listeners, restart the
           controller, and log in at the management address.
         warning: >-
@@ -47,7 +47,7 @@ signatures:
       The controller's certificate is not from a CA that the CLI trusts. After a reinstall or a new PKI, the CLI keeps
       using the CA that it cached at an earlier login.
     steps:
-      - do: >-
+      - repair: >-
           Log in with the new CA in `--ca FILE`, or run `ziti edge logout`, log in again and accept the new
           certificates.
         warning: confirm first that the controller's CA changed. An impostor that you trust would receive your password.
@@ -62,7 +62,9 @@ signatures:
     bug: {issue: openziti/ziti#3059, fixed: [1.6.2], conclusive: false}
     meaning: A refreshed JWT still contains the old secret. An already used JWT causes the same error.
     steps:
-      - do: Delete the pending enrollment, if there is one, and create a new one instead of refreshing it.
+      - repair: Delete the pending enrollment, if there is one, and create a new one instead of refreshing it.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-ziti-3736
     title: ziti ops verify ext-jwt-signer panics on an incomplete signer
@@ -75,7 +77,7 @@ signatures:
     bug: {issue: openziti/ziti#3736, fixed: [2.0.0]}
     meaning: The `oidc` subcommand panics if the signer has no external auth URL or client ID.
     steps:
-      - do: Set the signer's external auth URL and client ID, then retry.
+      - repair: Set the signer's external auth URL and client ID, then retry.
 
   - id: defect-ziti-3008
     title: ziti edge enroll panics against controllers 1.5.0 and earlier
@@ -88,7 +90,7 @@ signatures:
     bug: {issue: openziti/ziti#3008, fixed: [1.6.2], since: '1.5.1'}
     meaning: Username and password (UPDB) enrollment with a newer CLI triggers the panic.
     steps:
-      - do: Enroll with a `ziti` CLI that matches the controller's version.
+      - repair: Enroll with a `ziti` CLI that matches the controller's version.
 
   - id: defect-ziti-1304
     title: ziti edge list enrollments panics
@@ -101,7 +103,7 @@ signatures:
     bug: {issue: openziti/ziti#1304, fixed: [0.30.4]}
     meaning: The command cannot display an enrollment that has no identity, such as a router's.
     steps:
-      - do: Add `-j` to get JSON output.
+      - repair: Add `-j` to get JSON output.
 
   - id: defect-ziti-1144
     title: ziti ops db explore panics without a database path
@@ -114,4 +116,4 @@ signatures:
     bug: {issue: openziti/ziti#1144, fixed: [0.28.2]}
     meaning: The command does not check for its required argument.
     steps:
-      - do: Pass the path to the database file.
+      - repair: Pass the path to the database file.

@@ -13,7 +13,7 @@ signatures:
     bug: {issue: openziti/edge#1186, fixed: [0.26.9], since: '0.25.11'}
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1255
     title: Controller panics when an addressable terminator is re-created
@@ -27,7 +27,7 @@ signatures:
     bug: {issue: openziti/edge#1255, fixed: [0.26.9], since: '0.19.13'}
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1182
     title: Listing external JWT signers with a JWKS endpoint returns HTTP 500
@@ -40,7 +40,7 @@ signatures:
     bug: {issue: openziti/edge#1182, fixed: [0.26.9], since: '0.25.11'}
     meaning: The API handler panics while reading certificate dates, which a JWKS-based signer does not have.
     steps:
-      - do: Upgrade the controller to 0.26.9 or later.
+      - prevent: Upgrade the controller to 0.26.9 or later.
 
   - id: defect-ziti-853
     title: Authentication returns HTTP 500 for an incomplete externalIdClaim
@@ -56,7 +56,8 @@ signatures:
       The CA's external ID claim has no location, so authenticating or enrolling with one of its certificates panics
       the API handler.
     steps:
-      - do: Upgrade the controller to 0.26.9 or later. Complete the claim only if the CA is meant to use external IDs.
+      - prevent: >-
+          Upgrade the controller to 0.26.9 or later. Complete the claim only if the CA is meant to use external IDs.
         warning: a working claim locks out every device of the CA whose identity does not have the matching external ID.
 
   - id: defect-fabric-463
@@ -70,7 +71,7 @@ signatures:
     bug: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0'}
     meaning: The dialed service has terminators, but none with the requested instance ID.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Stop the dialing client or start the missing
           instance to prevent another panic.
 
@@ -86,7 +87,7 @@ signatures:
       The controller rejects every dial when one terminator's router is offline, even though other terminators are
       available. The error is legitimate if all of the service's routers are offline.
     steps:
-      - do: >-
+      - repair: >-
           Find the service's routers with `ziti fabric list terminators 'limit none'`, and start the one that `ziti
           fabric list routers 'limit none'` shows as offline.
 
@@ -100,7 +101,7 @@ signatures:
     bug: {issue: openziti/fabric#446, fixed: [0.26.1], since: '0.25.4', conclusive: false}
     meaning: The message is logged even when routing succeeds.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-edge-1020
     title: Creating a config with non-object data returns HTTP 500
@@ -113,7 +114,7 @@ signatures:
     bug: {issue: openziti/edge#1020, fixed: [0.25.11]}
     meaning: The API handler panics if the config's `data` is not a JSON object.
     steps:
-      - do: Send a JSON object in `data`.
+      - repair: Send a JSON object in `data`.
 
   - id: defect-edge-1015
     title: Authentication can fail after patching an external JWT signer
@@ -128,7 +129,7 @@ signatures:
       A PATCH that omits the signer's certificate causes a panic. The signer may be unusable until the controller
       restarts.
     steps:
-      - do: Include the certificate in the PATCH, or restart the controller afterward.
+      - repair: Include the certificate in the PATCH, or restart the controller afterward.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -143,7 +144,7 @@ signatures:
     bug: {issue: openziti/edge#987, fixed: [0.25.5], since: '0.25.4'}
     meaning: The API handler panics instead of rejecting a token that matches no identity.
     steps:
-      - do: Create the identity or correct its external ID.
+      - repair: Create the identity or correct its external ID.
 
   - id: defect-fabric-316
     title: One hung router blocks all router connections to the controller
@@ -157,7 +158,7 @@ signatures:
       A connecting router is not reading the controller's first message, and other routers must wait for it. A
       goroutine dump shows the accept blocked for minutes.
     steps:
-      - do: Restart the controller, then investigate the hung router.
+      - repair: Restart the controller, then investigate the hung router.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -172,7 +173,7 @@ signatures:
     meaning: >-
       The deadlock occurs if the database file grows during evaluation. A goroutine dump shows it waiting for a lock.
     steps:
-      - do: Restart the controller.
+      - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -187,7 +188,7 @@ signatures:
     bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.22.0', conclusive: false}
     meaning: A router on the attempted path was deleted while the circuit was being created.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-fabric-301-2
     title: Controller panics when session creation fails on a deleted router
@@ -200,7 +201,7 @@ signatures:
     bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.19.0', conclusive: false}
     meaning: A router on the attempted path was deleted while the session was being created.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-837
     title: Authentication returns HTTP 500 when the new API session is missing
@@ -214,7 +215,7 @@ signatures:
     bug: {issue: openziti/edge#837, fixed: [0.23.1]}
     meaning: The API handler panics if it cannot read back the API session it just created.
     steps:
-      - do: Re-authenticate.
+      - repair: Re-authenticate.
 
   - id: defect-edge-828
     title: Listing sessions returns HTTP 500 after a service policy is deleted
@@ -227,7 +228,7 @@ signatures:
     bug: {issue: openziti/edge#828, fixed: [0.22.10], since: '0.20.12'}
     meaning: The API handler panics on a session that was authorized by the deleted policy.
     steps:
-      - do: Wait for the affected session to end.
+      - repair: Wait for the affected session to end.
 
   - id: defect-edge-817
     title: Controller panics when a router's tunneler uses an unknown service
@@ -240,7 +241,7 @@ signatures:
     bug: {issue: openziti/edge#817, fixed: [0.22.7], since: '0.22.3'}
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Remove references to missing services from the
           tunneler's config.
 
@@ -255,7 +256,7 @@ signatures:
     bug: {issue: openziti/edge#769, fixed: [0.22.3], since: '0.19.8'}
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Remove references to missing services from the
           tunneler's config.
 
@@ -270,7 +271,7 @@ signatures:
     bug: {issue: openziti/edge#770, fixed: [0.22.3], since: '0.22.1', conclusive: false}
     meaning: The API handler panics when a client reports a wake or unlock before passing MFA in its API session.
     steps:
-      - do: Wait for the client to resend its posture data.
+      - repair: Wait for the client to resend its posture data.
 
   - id: defect-fabric-267
     title: Controller panics on concurrent circuit creation and removal
@@ -283,7 +284,7 @@ signatures:
     bug: {issue: openziti/fabric#267, fixed: [0.22.3], since: '0.22.0'}
     meaning: A race occurs when circuits for the same service are added and removed at the same time.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-fabric-267-2
     title: Controller panics on concurrent session creation and removal
@@ -296,7 +297,7 @@ signatures:
     bug: {issue: openziti/fabric#267, fixed: [0.22.3]}
     meaning: A race occurs when sessions for the same service are added and removed at the same time.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-732
     title: Controller crashes on concurrent map access during MFA
@@ -309,7 +310,7 @@ signatures:
     bug: {issue: openziti/edge#732, fixed: [0.21.0]}
     meaning: An identity passed MFA while its sessions were being created or removed.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-721
     title: Controller crashes on concurrent map access when an API session ends
@@ -322,7 +323,7 @@ signatures:
     bug: {issue: openziti/edge#721, fixed: [0.20.14]}
     meaning: The deletion raced with a posture update or with the deletion of another of the identity's API sessions.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-676
     title: Controller panics when an edge router reconnects rapidly
@@ -335,7 +336,7 @@ signatures:
     bug: {issue: openziti/edge#676, fixed: [0.20.5], since: '0.20.4'}
     meaning: Repeated disconnects and reconnects trigger `close of closed channel`.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-671
     title: Session sync to routers stalls after one router disconnects
@@ -350,7 +351,7 @@ signatures:
       The sender blocks indefinitely if an edge router disconnects mid-sync, so other routers receive no new sessions.
       A goroutine dump shows it in `chan send`.
     steps:
-      - do: Restart the controller.
+      - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -365,7 +366,7 @@ signatures:
     bug: {issue: openziti/edge#571, fixed: [0.19.4], since: '0.19.0'}
     meaning: A router reported activity for an API session that had just ended.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-foundation-207
     title: Controller panics on a malformed channel message
@@ -378,7 +379,7 @@ signatures:
     bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Identify the peer from the connections logged
           before the panic.
 
@@ -393,7 +394,7 @@ signatures:
     bug: {issue: openziti/edge#544, fixed: [0.19.1]}
     meaning: The API handler panics if a connected router has not yet sent its hostname.
     steps:
-      - do: Retry after the router finishes connecting.
+      - repair: Retry after the router finishes connecting.
 
   - id: defect-edge-326
     title: Controller deadlocks while deleting expired API sessions
@@ -406,7 +407,7 @@ signatures:
     meaning: >-
       The deadlock occurs if the database file grows during the cleanup. A goroutine dump shows it waiting for a lock.
     steps:
-      - do: Restart the controller.
+      - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -421,4 +422,4 @@ signatures:
     bug: {issue: openziti/fabric#122, fixed: [0.16.2]}
     meaning: A second link failed while circuits were being moved to it from a failed link.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.

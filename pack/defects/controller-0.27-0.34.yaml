@@ -15,7 +15,7 @@ signatures:
       When over a hundred edge routers connect together, usually after a controller restart, their control channels
       block until the first routers finish syncing sessions. A goroutine dump shows them in `chan send`.
     steps:
-      - do: Wait for the sync to finish. If the stall persists, restart the routers a few at a time.
+      - repair: Wait for the sync to finish. If the stall persists, restart the routers a few at a time.
         warning: restarting a router drops all connections through it.
 
   - id: defect-edge-1543
@@ -30,7 +30,7 @@ signatures:
       Any content after the last PEM block, even a blank line, causes an infinite loop, usually at startup. The loop
       is visible in a goroutine dump.
     steps:
-      - do: Remove everything after the last `-----END` line in each configured CA file, including blank lines.
+      - repair: Remove everything after the last `-----END` line in each configured CA file, including blank lines.
 
   - id: defect-fabric-738
     title: Route timeout is misreported as connection refused
@@ -44,7 +44,7 @@ signatures:
       The controller logs `ROUTER_ERR_CONN_REFUSED` when a router times out during circuit creation. A real refusal by
       the destination has the same code.
     steps:
-      - do: >-
+      - investigate: >-
           Check the terminating router's log for `connection refused`, which means that the destination did refuse.
           Otherwise, look for an overloaded router or a slow control channel.
 
@@ -63,7 +63,7 @@ signatures:
     bug: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
     meaning: The panic recurs at every startup of a new controller that has `bootstrapMembers`.
     steps:
-      - do: Upgrade the controller to 1.0.0 or later.
+      - prevent: Upgrade the controller to 1.0.0 or later.
 
   - id: defect-ziti-1914
     title: 'Controller panics when a peer joins: assignment to entry in nil map'
@@ -76,7 +76,7 @@ signatures:
     bug: {issue: openziti/ziti#1914, fixed: [0.34.3, 1.0.0]}
     meaning: A joining controller that advertises API addresses triggers the panic.
     steps:
-      - do: Upgrade every controller to 1.0.0 or later.
+      - prevent: Upgrade every controller to 1.0.0 or later.
 
   - id: defect-ziti-1916
     title: 'Dials in an HA cluster fail: token is malformed'
@@ -90,7 +90,7 @@ signatures:
       The router does not forward the SDK client's API session token to the controller. Any other malformed token causes
       the same error.
     steps:
-      - do: Upgrade routers and controllers to 0.34.3 or later.
+      - prevent: Upgrade routers and controllers to 0.34.3 or later.
 
   - id: defect-ziti-1854
     title: Controller panics when unrouting from a disconnected router
@@ -104,7 +104,7 @@ signatures:
     bug: {issue: openziti/ziti#1854, fixed: [0.34.0]}
     meaning: Circuit creation failed after a router on the attempted path had disconnected.
     steps:
-      - do: Restart the controller if it has not restarted automatically. Investigate why the router disconnected.
+      - repair: Restart the controller if it has not restarted automatically. Investigate why the router disconnected.
 
   - id: defect-ziti-1826
     title: Controller panics on metrics from a 0.33.0 router
@@ -118,7 +118,7 @@ signatures:
     meaning: >-
       Controllers older than 0.33 cannot handle metrics from routers running exactly 0.33.0. The fix is in the router.
     steps:
-      - do: Upgrade the routers to 0.33.1 or later.
+      - prevent: Upgrade the routers to 0.33.1 or later.
 
   - id: defect-ziti-1791
     title: Dial timeout is misreported as ROUTER_ERR_GENERIC
@@ -132,7 +132,7 @@ signatures:
       The controller logs a generic error when a router times out dialing the destination. Other dial failures use the
       same code. The fix is in the router.
     steps:
-      - do: Find the underlying error in the router's log.
+      - investigate: Find the underlying error in the router's log.
 
   - id: defect-ziti-1736
     title: Controller crashes while responding to a circuit request
@@ -144,7 +144,7 @@ signatures:
     bug: {issue: openziti/ziti#1736, fixed: [0.32.2], conclusive: false}
     meaning: This may be the same bug as openziti/ziti#4108, which is fixed in 1.6.18.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-ziti-1725
     title: Controller panics on an entityChange event
@@ -157,7 +157,7 @@ signatures:
     bug: {issue: openziti/ziti#1725, fixed: [0.32.2]}
     meaning: A configured `entityChange` subscription received an event with no parent-event flag.
     steps:
-      - do: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
+      - repair: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
 
   - id: defect-ziti-1523
     title: Bootstrap member that starts late is never added to the cluster
@@ -171,7 +171,7 @@ signatures:
       The first controller does not retry a `bootstrapMembers` entry that is down at startup. Fixed versions log the
       same message but retry.
     steps:
-      - do: Start the other members first, or add them manually.
+      - repair: Start the other members first, or add them manually.
 
   - id: defect-ziti-1494
     title: Clustered controller panics applying a command with no result
@@ -184,7 +184,7 @@ signatures:
     bug: {issue: openziti/ziti#1494, fixed: [0.31.1], since: '0.31.0'}
     meaning: 'A Raft command that returns nothing triggers `sync/atomic: store of nil value into Value`.'
     steps:
-      - do: Upgrade the controller to 0.31.1 or later.
+      - prevent: Upgrade the controller to 0.31.1 or later.
 
   - id: defect-ziti-1423
     title: Controller panics when an edge router reconnects
@@ -198,7 +198,7 @@ signatures:
     bug: {issue: openziti/ziti#1423, fixed: [0.30.5], conclusive: false}
     meaning: The controller still holds a stale record for the router, with no version information.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1548
     title: Controller panics when a router without a fingerprint disconnects
@@ -212,7 +212,7 @@ signatures:
     bug: {issue: openziti/edge#1548, fixed: [0.30.0]}
     meaning: The router has no certificate fingerprint on record, for example during re-enrollment.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1512
     title: Controller panics removing a terminator with an expired session
@@ -225,7 +225,7 @@ signatures:
     bug: {issue: openziti/edge#1512, fixed: [0.28.1], since: '0.28.0'}
     meaning: A router asked to remove a terminator whose session had already expired.
     steps:
-      - do: Upgrade the controller to 0.28.1 or later.
+      - prevent: Upgrade the controller to 0.28.1 or later.
 
   - id: defect-edge-1386
     title: Updating an identity without an auth policy returns HTTP 500
@@ -238,7 +238,7 @@ signatures:
     bug: {issue: openziti/edge#1386, fixed: [0.27.8]}
     meaning: The API handler panics on a PUT request that omits the auth policy.
     steps:
-      - do: Include the auth policy in the request, or use PATCH.
+      - repair: Include the auth policy in the request, or use PATCH.
 
   - id: defect-fabric-622
     title: Controller crashes on concurrent map access during a circuit retry
@@ -252,7 +252,7 @@ signatures:
     bug: {issue: openziti/fabric#622, fixed: [0.27.6]}
     meaning: The retry began while the first attempt was still logging.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-edge-1310
     title: Controller panics on an external JWT signer with no key ID
@@ -265,7 +265,7 @@ signatures:
     bug: {issue: openziti/edge#1310, fixed: [0.27.6]}
     meaning: A certificate-based signer without `kid` triggers the panic when it is created, and again at every startup.
     steps:
-      - do: Upgrade the controller to 0.27.6 or later, then set `kid` on the signer.
+      - prevent: Upgrade the controller to 0.27.6 or later, then set `kid` on the signer.
 
   - id: defect-edge-1303
     title: Controller deadlocks while flushing heartbeats
@@ -279,7 +279,7 @@ signatures:
       Saving heartbeats for many sessions during another database write hangs the controller. The hang is visible in a
       goroutine dump.
     steps:
-      - do: Restart the controller.
+      - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -297,7 +297,7 @@ signatures:
       An edge router's hello message lists ports without a protocol, so the controller panics whenever that router
       connects.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade the controller to 0.27.0 or later. Until then, stop the router whose version differs from the
           controller's.
         warning: stopping drops all connections through this router.

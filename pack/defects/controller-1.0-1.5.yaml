@@ -14,7 +14,7 @@ signatures:
       A connection that uses an API session certificate can no longer dial or bind after 12 hours. Presenting another
       identity's certificate causes the same error.
     steps:
-      - do: Reconnect or restart the client.
+      - repair: Reconnect or restart the client.
 
   - id: defect-ziti-2455
     title: External JWT authentication fails when the JWKS contains x5c
@@ -26,7 +26,7 @@ signatures:
     bug: {issue: openziti/ziti#2455, fixed: [1.1.14], since: '1.1.12', conclusive: false}
     meaning: The controller decodes `x5c` certificates incorrectly, so no client can authenticate with this signer.
     steps:
-      - do: Upgrade the controller to 1.1.14 or later.
+      - prevent: Upgrade the controller to 1.1.14 or later.
 
   - id: defect-ziti-2397
     title: External JWT authentication fails after signing key rotation
@@ -40,7 +40,7 @@ signatures:
       The controller does not always fetch the identity provider's new keys. The error is legitimate if the signer has
       no key with that ID.
     steps:
-      - do: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
+      - repair: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -56,7 +56,7 @@ signatures:
     bug: {issue: openziti/ziti#2891, fixed: [1.5.0]}
     meaning: The panic occurs before anything is restored from the backup.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade the controller to 1.5.0 or later, then retry the restore. Do not delete the data directory as a
           workaround.
 
@@ -73,7 +73,7 @@ signatures:
     bug: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', conclusive: false}
     meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
-      - do: Upgrade the controller to 1.3.1 or later.
+      - prevent: Upgrade the controller to 1.3.1 or later.
 
   - id: defect-ziti-2683
     title: New cluster fails to store its Raft configuration
@@ -86,7 +86,7 @@ signatures:
     meaning: >-
       The member list is not saved at first startup. In fixed versions, this message indicates a database problem.
     steps:
-      - do: Upgrade the controller to 1.3.1 or later.
+      - prevent: Upgrade the controller to 1.3.1 or later.
 
   - id: defect-ziti-2659
     title: OIDC authentication panics on an unsupported content type
@@ -100,7 +100,7 @@ signatures:
     bug: {issue: openziti/ziti#2659, fixed: [1.3.0]}
     meaning: The request's content type is neither form data nor JSON, or its body cannot be parsed.
     steps:
-      - do: Configure the client to send valid JSON as `application/json`.
+      - repair: Configure the client to send valid JSON as `application/json`.
 
   - id: defect-ziti-2506
     title: Stale service config override blocks deleting a config
@@ -114,7 +114,7 @@ signatures:
       An override still references the config after its identity or service was deleted. The error is legitimate if
       both still exist.
     steps:
-      - do: If both exist, remove the override. Otherwise, upgrade to 1.2.0 or later to delete the config.
+      - repair: If both exist, remove the override. Otherwise, upgrade to 1.2.0 or later to delete the config.
 
   - id: defect-ziti-2460
     title: OIDC token refresh panics on an expired or invalid token
@@ -129,7 +129,7 @@ signatures:
       A client sent a refresh token that the controller cannot use. The request failed, and the controller kept
       running.
     steps:
-      - do: Re-authenticate the client.
+      - repair: Re-authenticate the client.
 
   - id: defect-ziti-2429
     title: Controller exits if a web listener has no edge-client API
@@ -141,7 +141,7 @@ signatures:
     bug: {issue: openziti/ziti#2429, fixed: [1.1.13], since: '1.1.12'}
     meaning: Startup fails when a listener serves only other APIs, such as the management API.
     steps:
-      - do: Add `edge-client` to that listener, if exposing the client API there is acceptable.
+      - repair: Add `edge-client` to that listener, if exposing the client API there is acceptable.
 
   - id: defect-ziti-2343
     title: Raft leadership transfer fails intermittently
@@ -153,7 +153,7 @@ signatures:
     bug: {issue: openziti/ziti#2343, fixed: [1.1.9], conclusive: false}
     meaning: The attempt to move leadership to another controller did not complete.
     steps:
-      - do: Retry the transfer.
+      - repair: Retry the transfer.
 
   - id: defect-ziti-2173
     title: Controller panics when a peer joins without a certificate
@@ -167,7 +167,7 @@ signatures:
     bug: {issue: openziti/ziti#2173, fixed: [1.1.5]}
     meaning: The joining controller's hello message contains no server certificate.
     steps:
-      - do: Upgrade every controller to 1.1.5 or later.
+      - prevent: Upgrade every controller to 1.1.5 or later.
 
   - id: defect-ziti-2055
     title: ziti agent cluster commands crash a standalone controller
@@ -182,7 +182,7 @@ signatures:
     bug: {issue: openziti/ziti#2055, fixed: [1.1.3]}
     meaning: Any `ziti agent cluster` subcommand triggers a panic on a controller that is not clustered.
     steps:
-      - do: Avoid `ziti agent cluster` commands on standalone controllers.
+      - prevent: Avoid `ziti agent cluster` commands on standalone controllers.
 
   - id: defect-ziti-1983
     title: Deleting a nonexistent entity through a follower returns HTTP 500
@@ -196,7 +196,7 @@ signatures:
     bug: {issue: openziti/ziti#1983, fixed: [1.1.2]}
     meaning: The API handler panics instead of reporting that the entity was not found.
     steps:
-      - do: Ignore the error, since there was nothing to delete, or upgrade to 1.1.2 or later.
+      - repair: Ignore the error, since there was nothing to delete, or upgrade to 1.1.2 or later.
 
   - id: defect-ziti-1973
     title: Wrong db path leaves a migrated cluster empty
@@ -210,8 +210,8 @@ signatures:
       The first startup fails because the `db:` file does not exist; the second ignores `db:` and starts an empty
       cluster. Fixed versions log the same error but do not start until the path is corrected.
     steps:
-      - do: Correct the `db:` path.
-      - do: >-
+      - repair: Correct the `db:` path.
+      - repair: >-
           If an empty cluster has already started (1.1.0 and earlier), back up the old database and import it with `ziti
           agent controller init-from-db PATH`.
         warning: the import overwrites everything in the cluster.
@@ -227,5 +227,5 @@ signatures:
     meaning: >-
       The token was signed by a peer that this controller has not connected to yet, so the signing key is unknown.
     steps:
-      - do: Re-authenticate, or restart the controllers one at a time.
+      - repair: Re-authenticate, or restart the controllers one at a time.
         warning: restarting interrupts logins and new dials through each controller.

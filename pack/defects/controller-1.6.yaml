@@ -14,7 +14,7 @@ signatures:
       Tokens are signed with the web listener's key, which the controller does not use for verification. An occasional
       `invalid kid` is expected for tokens issued before a certificate renewal.
     steps:
-      - do: Upgrade the controller to 1.6.8 or later.
+      - prevent: Upgrade the controller to 1.6.8 or later.
 
   - id: defect-ziti-3226
     title: Older controller drops interface updates from newer routers
@@ -28,7 +28,7 @@ signatures:
       Routers on 1.6.3 to 1.6.7 report network interfaces without checking for controller support; 1.6.8 checks first.
       Nothing is lost, and other version mismatches log the same message.
     steps:
-      - do: Ignore the message, or upgrade the controller and then the routers to 1.6.8 or later.
+      - repair: Ignore the message, or upgrade the controller and then the routers to 1.6.8 or later.
 
   - id: defect-ziti-4206
     title: Controller deadlocks in the identity connection tracker
@@ -43,7 +43,7 @@ signatures:
       The scan for disconnected routers races with an identity connecting or disconnecting, and eventually blocks the
       whole controller. The lock wait is visible only in a goroutine dump.
     steps:
-      - do: Restart the controller.
+      - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -60,7 +60,7 @@ signatures:
     bug: {issue: openziti/ziti#4240, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The router sent a JWT session token in the oldest circuit request format.
     steps:
-      - do: Upgrade routers older than 0.32.2, the only ones that use this format.
+      - prevent: Upgrade routers older than 0.32.2, the only ones that use this format.
 
   - id: defect-ziti-4108
     title: 'Controller crashes creating a circuit: unexpected fault address'
@@ -75,7 +75,7 @@ signatures:
       The fault occurs if the database file grows during circuit creation while terminators are being added and
       removed.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Reducing terminator churn makes the crash less
           likely.
 
@@ -92,7 +92,7 @@ signatures:
       The CA's external ID claim has an incompatible matcher and parser, so authenticating or enrolling with one of
       its certificates panics the API handler.
     steps:
-      - do: >-
+      - repair: >-
           Correct the CA's `externalIdClaim`. To use fingerprints instead, run `ziti edge update ca NAME
           --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
         warning: >-
@@ -111,10 +111,10 @@ signatures:
       An existing member rejected the joining controller's hello headers for exceeding 4,192 bytes. Long hostnames or
       a long certificate chain can cause this.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade all controllers to the same version: 1.6.16 or a later 1.6 release, or 2.0.0 or later. The cluster
           is read-only while their versions differ.
-      - do: >-
+      - repair: >-
           If you cannot upgrade yet, shorten the hostnames that the joining controller advertises. Its certificate must
           include the new names.
 
@@ -129,7 +129,7 @@ signatures:
     bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
           upgrade.
         warning: stopping drops all connections through this router.
@@ -145,7 +145,7 @@ signatures:
     bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
           upgrade.
         warning: stopping drops all connections through this router.
@@ -161,7 +161,7 @@ signatures:
     bug: {issue: openziti/ziti#3245, fixed: [1.6.8], conclusive: false}
     meaning: A router forwarded an access token that was revoked by identity rather than individually.
     steps:
-      - do: Restart the controller if it has not restarted automatically.
+      - repair: Restart the controller if it has not restarted automatically.
 
   - id: defect-storage-106
     title: Controller panics reading a missing list from the database
@@ -174,4 +174,4 @@ signatures:
     bug: {issue: openziti/storage#106, fixed: [1.6.3], conclusive: false}
     meaning: "`GetList` dereferences a nil pointer when the list's bucket does not exist."
     steps:
-      - do: Upgrade the controller to 1.6.3 or later.
+      - prevent: Upgrade the controller to 1.6.3 or later.

@@ -14,7 +14,7 @@ signatures:
       The router's links were not reconciled after its control channel reconnected. This is probably
       openziti/ziti#4196, fixed in 2.1.0. The error is legitimate if the routers really have no link.
     steps:
-      - do: >-
+      - repair: >-
           Of the two routers in the message, restart the one that reconnected. On 2.0.x, check release notes after 2.0.3
           for openziti/ziti#4264.
         warning: restarting drops all connections through this router.
@@ -31,7 +31,7 @@ signatures:
       A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. It now signs with a key
       that its peers do not know, so some new sessions fail.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
           `ziti-controller-cert-renewal` run.
         warning: restarting interrupts logins and new dials through each controller. Two at once can break quorum.
@@ -50,7 +50,7 @@ signatures:
       Late cleanup of the old control channel removed the new connection and its links, so the controller routes
       nothing through a healthy router. One or two of these messages after a reconnect are normal.
     steps:
-      - do: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4196-2
@@ -67,7 +67,7 @@ signatures:
       Late cleanup of the old control channel also removed the new connection's entry. The message is normal during a
       real disconnect.
     steps:
-      - do: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4141
@@ -82,7 +82,7 @@ signatures:
       Sessions of non-admin clients that use legacy authentication are wrongly treated as having no policy. Dials fail
       until the clients create new ones. An occasional `invalid session` is normal.
     steps:
-      - do: Restart any clients that do not recover automatically.
+      - repair: Restart any clients that do not recover automatically.
 
   - id: defect-ziti-4104
     title: Controller keeps running with incomplete data after a failed restore
@@ -103,11 +103,14 @@ signatures:
       A cluster member failed to load a restored or migrated database, but recorded the Raft entry as applied. It keeps
       running with incomplete data.
     steps:
-      - do: >-
+      - repair: >-
           If a restore or migration was in progress, stop writing through this controller and compare its data with
           another member's.
-      - do: If its data is incomplete and the other members have a leader, follow `zlog rules show recipe-rejoin-node`.
+      - repair: >-
+          If its data is incomplete and the other members have a leader, follow `zlog rules show recipe-rejoin-node`.
         warning: this discards the controller's data. First confirm that the other members have a complete copy.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-ziti-4149
     title: Controller service fails with 217/USER after a package upgrade
@@ -121,13 +124,13 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the controller is running skips creating its system user. The
       service cannot start, but its data is intact.
     steps:
-      - do: Rerun the package's setup, which creates the user. On an RPM host, use `dnf reinstall`.
+      - repair: Rerun the package's setup, which creates the user. On an RPM host, use `dnf reinstall`.
         command: sudo dpkg --configure openziti-controller || sudo apt install --reinstall openziti-controller
         run-on: the controller's host
         warning: >-
           decline if prompted to configure the service; setup would create a new network. Reinstalling also installs
           any newer version, and a cluster is read-only while its versions differ.
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
 
@@ -144,7 +147,7 @@ signatures:
       The `ctrl` section has `options` but no `advertiseAddress`. An empty `db` or `dataDir` causes the same stack
       trace.
     steps:
-      - do: >-
+      - repair: >-
           Set `ctrl.options.advertiseAddress` to `tls:HOST:PORT`, with a host in the certificate's SANs. If it is
           already set, fill in the empty `db` or `dataDir`.
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
@@ -161,7 +164,7 @@ signatures:
       A listener with its own `identity` does not reload the certificate, and clients reject it after expiry. The
       error is legitimate if the files were never renewed.
     steps:
-      - do: Restart the controller whenever that certificate is renewed.
+      - repair: Restart the controller whenever that certificate is renewed.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -176,7 +179,7 @@ signatures:
     bug: {issue: openziti/ziti#3777, fixed: [2.0.0], since: '2.0.0-pre8'}
     meaning: In 2.0 pre-releases, the controller calculates the cost of a circuit that is still being created.
     steps:
-      - do: Upgrade the controller to 2.0.0 or later.
+      - prevent: Upgrade the controller to 2.0.0 or later.
 
   - id: defect-ziti-4442
     title: Controller panics when a router's tunneler dials an unknown service
@@ -190,7 +193,7 @@ signatures:
     bug: {issue: openziti/ziti#4442, fixed: []}
     meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. Remove references to missing services from the
           tunneler's config. No fix had been released as of September 2026; check newer release notes for this issue.
 
@@ -208,7 +211,7 @@ signatures:
       The default admin check reads the database after a snapshot restore has closed it. In that case, the restart is
       intended and no data is lost.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controller if it has not restarted automatically. If no restore precedes the panic, investigate
           the database error in the message.
 
@@ -223,7 +226,7 @@ signatures:
     bug: {issue: openziti/ziti#4229, fixed: []}
     meaning: The new identity could not be saved, usually because the CA's identity roles start with `#` or `@`.
     steps:
-      - do: >-
+      - repair: >-
           Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca NAME
           -a ROLE1,ROLE2`.
         warning: >-
@@ -244,7 +247,7 @@ signatures:
       router logs nothing. For a client session, the error correctly means that it cannot use this router for the
       service.
     steps:
-      - do: Find the missing policy with `ziti edge policy-advisor services SERVICE IDENTITY`, and create it.
+      - check: Find the missing policy with `ziti edge policy-advisor services SERVICE IDENTITY`, and create it.
 
   - id: defect-ziti-4160
     title: Service has no terminators after a leader change
@@ -258,7 +261,7 @@ signatures:
       The controller dropped a terminator request while the cluster had no leader. The router waits minutes before it
       retries, even if a leader is back sooner.
     steps:
-      - do: >-
+      - repair: >-
           If the service is still down, confirm with `ziti agent cluster list` that there is a leader, then restart the
           hosting application.
 
@@ -274,7 +277,7 @@ signatures:
       The controller returns an existing session with a token issued for a different one, so the client retries
       indefinitely. This usually follows a migration from standalone to HA. An occasional `invalid session` is normal.
     steps:
-      - do: Restart the client to force re-authentication.
+      - repair: Restart the client to force re-authentication.
 
   - id: defect-ziti-4063
     title: External JWT enrollment fails when the attribute claim is missing
@@ -288,7 +291,7 @@ signatures:
       The controller wrongly requires the role attribute claim. It discards this error and logs only `no valid
       candidate tokens were found`, which zlog reports as `enroll-token-refused`.
     steps:
-      - do: Configure the identity provider to always send the claim, even as an empty list.
+      - repair: Configure the identity provider to always send the claim, even as an empty list.
 
   - id: defect-ziti-3992
     title: Controller panics when a web listener fails to open
@@ -305,7 +308,7 @@ signatures:
       The address is in use, or an overlay bind point failed to authenticate because its redirect URI is not in
       `redirectURIs`.
     steps:
-      - do: >-
+      - repair: >-
           Fix the error logged just before the panic by freeing the port or appending the callback URI to
           `redirectURIs`. Keep the other entries. If the list is new, also include the defaults, because it replaces
           them; see `zlog rules show oidc-request-refused`.
@@ -322,7 +325,7 @@ signatures:
       After an upgrade to 1.7 or 2.0, the controller rejects older service sessions without telling clients to replace
       them. Any other malformed token causes the same error.
     steps:
-      - do: Restart the affected clients.
+      - repair: Restart the affected clients.
 
   - id: defect-ziti-4247
     title: Router with a stale control channel cannot reconnect
@@ -339,7 +342,7 @@ signatures:
       After a controller goes down without closing the channel, the router holds it for up to 15 minutes and its new
       underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
     steps:
-      - do: Restart the dialing router.
+      - repair: Restart the dialing router.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3613
@@ -356,7 +359,7 @@ signatures:
     bug: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
     meaning: In 2.0 pre-releases, bootstrapping a cluster from the database in `db:` triggers the panic.
     steps:
-      - do: Upgrade the controller to 2.0.0 or later.
+      - prevent: Upgrade the controller to 2.0.0 or later.
 
   - id: defect-ziti-3575
     title: Controller panics on a JWT with no kid header
@@ -369,7 +372,7 @@ signatures:
     bug: {issue: openziti/ziti#3575, fixed: [2.0.0]}
     meaning: The request that carried the token failed, and the controller kept running.
     steps:
-      - do: Identify the client that sends the token.
+      - check: Identify the client that sends the token.
 
   - id: defect-ziti-3746
     title: Controller leaks a goroutine on every router reconnect
@@ -383,7 +386,7 @@ signatures:
       In 2.0 pre-releases, memory use grows when routers reconnect often. The dump shows {count|hundreds of}
       goroutines in `processEvents`, and a healthy controller has one per connected router.
     steps:
-      - do: Upgrade the controller to 2.0.0 or later.
+      - prevent: Upgrade the controller to 2.0.0 or later.
     samples:
       match:
         - |-
@@ -409,7 +412,7 @@ signatures:
       The controller counts valid UPDB authentications toward the attempt limit. Incorrect passwords cause the same
       message.
     steps:
-      - do: >-
+      - repair: >-
           Rule out password guessing, restart the controller to reset the count, and unlock the identity. For the
           procedure, see `zlog rules show login-locked-after-failures`.
         warning: >-

@@ -13,7 +13,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#647, fixed: [0.22.31], conclusive: false}
     meaning: The controller, or a proxy in front of it, omitted the response length.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-614
     title: Dials time out after an edge router is replaced
@@ -27,7 +27,7 @@ signatures:
       The client keeps a stale router list for services it has already dialed. `no suitable edge router` is legitimate
       if no router is reachable.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-773
@@ -41,7 +41,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#773, fixed: [0.22.20], conclusive: false}
     meaning: The query is for a wildcard domain whose hosting tunneler is unreachable.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-770
     title: Hosting tunneler crashes on a dial with sourceIp
@@ -54,7 +54,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#770, fixed: [0.22.19], since: '0.22.13'}
     meaning: The crash occurs when the intercept config asks the hosting tunneler to use a specific source address.
     steps:
-      - do: Remove `sourceIp` from the intercept config until you upgrade, if the server does not need it.
+      - repair: Remove `sourceIp` from the intercept config until you upgrade, if the server does not need it.
 
   - id: defect-ziti-tunnel-sdk-c-761
     title: Hosting tunneler segfaults on a dial from an SDK application
@@ -67,7 +67,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#761, fixed: [0.22.15], since: '0.22.13'}
     meaning: Any dial that does not come from another tunneler triggers the crash.
     steps:
-      - do: Upgrade to ziti-edge-tunnel 0.22.15 or later.
+      - prevent: Upgrade to ziti-edge-tunnel 0.22.15 or later.
 
   - id: defect-ziti-sdk-c-570
     title: Hosting tunneler crashes when an edge router restarts
@@ -82,7 +82,7 @@ signatures:
       An assertion fails while the tunneler rebinds its services. Packaged builds do not log the assertion, but may
       crash or leave services without terminators.
     steps:
-      - do: Restart the hosting tunneler.
+      - repair: Restart the hosting tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-734
@@ -96,7 +96,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9]}
     meaning: The running tunneler segfaults when `ziti-edge-tunnel set_log_level` has no argument.
     steps:
-      - do: 'Specify the level: `ziti-edge-tunnel set_log_level -l LEVEL`.'
+      - repair: 'Specify the level: `ziti-edge-tunnel set_log_level -l LEVEL`.'
 
   - id: defect-ziti-tunnel-sdk-c-717
     title: Tunneler crashes with a double free after updating /etc/resolv.conf
@@ -111,7 +111,7 @@ signatures:
       The crash occurs at startup, just after the tunneler adds its nameserver. The next startup finds the entry and
       succeeds.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-698
     title: Tunneler exits when resolvectl is not installed
@@ -126,7 +126,7 @@ signatures:
       systemd-resolved is running without `resolvectl` or `systemd-resolve`, so the tunneler exits with status 1.
       Fixed versions log a warning and continue.
     steps:
-      - do: Install `resolvectl` from your distribution's systemd packages.
+      - repair: Install `resolvectl` from your distribution's systemd packages.
 
   - id: defect-ziti-tunnel-sdk-c-611
     title: 'Tunneler leaks packet buffers: pbuf_alloc failed'
@@ -140,7 +140,7 @@ signatures:
       Each failed network write or unparsable DNS query leaks a buffer, until the tunneler stops accepting traffic.
       Occasional failures under heavy load are normal.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-601
@@ -154,7 +154,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#601, fixed: [0.20.21], since: '0.20.18'}
     meaning: The latency probe timed out, for example after sleep or on an idle connection.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-561
     title: Service names do not resolve with an old systemd-resolved
@@ -170,7 +170,7 @@ signatures:
       The tunneler aborts DNS setup when systemd-resolved does not support one of its settings, so its nameserver is
       never registered.
     steps:
-      - do: >-
+      - repair: >-
           Until you upgrade, register the tunneler's nameserver (100.64.0.2 by default) after each startup with
           `systemd-resolve --interface={link|TUN} --set-dns=100.64.0.2`.
 
@@ -184,7 +184,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#475, fixed: [0.20.9], since: '0.20.0'}
     meaning: Comparing the old and new configs loops indefinitely, and all traffic stops.
     steps:
-      - do: Restart the tunneler. Until you upgrade, change service configs only in a maintenance window.
+      - repair: Restart the tunneler. Until you upgrade, change service configs only in a maintenance window.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-519
@@ -199,7 +199,7 @@ signatures:
       The tunneler does not detect the host's systemd-resolved, so service names do not resolve. The error is
       legitimate on systems with no supported resolver.
     steps:
-      - do: Run the tunneler directly on the host, or add its nameserver to the host manually.
+      - repair: Run the tunneler directly on the host, or add its nameserver to the host manually.
 
   - id: defect-ziti-sdk-c-456
     title: Tunneler stops hosting a service after losing its edge router
@@ -212,7 +212,7 @@ signatures:
     meaning: >-
       The tunneler fails to get a Bind session and never retries. A dial that cannot get a session logs the same error.
     steps:
-      - do: Restart the hosting tunneler if the service has no terminators.
+      - repair: Restart the hosting tunneler if the service has no terminators.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-504
@@ -226,7 +226,7 @@ signatures:
     meaning: >-
       Each query holds a connection for five seconds, so a high query rate blocks new DNS and UDP service traffic.
     steps:
-      - do: Put a local caching resolver in front of the tunneler.
+      - repair: Put a local caching resolver in front of the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-374
     title: 'Tunneler cannot add its route: invalid prefix'
@@ -240,7 +240,7 @@ signatures:
       On Linux, `ip route add` rejects a range with host bits set, such as a DNS range of 100.64.0.1/10, so its traffic
       never reaches the tunneler. Such a range in an intercept config causes the same error in any version.
     steps:
-      - do: >-
+      - repair: >-
           Use a network address, such as 100.64.0.0/10, in `--dns-ip-range` or the intercept config, whichever is at
           fault.
 
@@ -256,7 +256,7 @@ signatures:
     meaning: >-
       An application sent non-DNS data to the tunneler's nameserver. Fixed versions log the same error and continue.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-469
     title: Tunneler started without --identity-dir cannot save its status file
@@ -269,7 +269,7 @@ signatures:
     meaning: >-
       The lock for the status file is initialized only with `--identity-dir`. Identity files and traffic are unaffected.
     steps:
-      - do: Ignore this message, or start the tunneler with `--identity-dir`.
+      - repair: Ignore this message, or start the tunneler with `--identity-dir`.
 
   - id: defect-ziti-tunnel-sdk-c-454
     title: run-host crashes at startup with a single identity file
@@ -282,7 +282,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#454, fixed: [0.19.3], since: '0.19.2'}
     meaning: '`ziti-edge-tunnel run-host -i` segfaults before logging anything.'
     steps:
-      - do: Upgrade to ziti-edge-tunnel 0.19.3 or later.
+      - prevent: Upgrade to ziti-edge-tunnel 0.19.3 or later.
 
   - id: defect-ziti-tunnel-sdk-c-821
     title: Tunneler crashes when adding an identity without --identity-dir
@@ -295,7 +295,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25]}
     meaning: An add request with no name or token causes the same crash.
     steps:
-      - do: Start the tunneler with `--identity-dir`.
+      - repair: Start the tunneler with `--identity-dir`.
 
   - id: defect-ziti-tunnel-sdk-c-757
     title: Tunneler crashes on a DNS query for an empty name
@@ -308,4 +308,4 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#757, fixed: [0.22.13], conclusive: false}
     meaning: The tunneler's nameserver segfaults while parsing the query.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.

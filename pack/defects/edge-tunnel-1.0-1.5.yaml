@@ -14,7 +14,7 @@ signatures:
       In an HA network, the OIDC token refresh fails on wake and the tunneler abandons the API session without creating
       a new one. Any controller outage causes the same message.
     steps:
-      - do: Restart the tunneler if the identity stays offline while the controller is reachable.
+      - repair: Restart the tunneler if the identity stays offline while the controller is reachable.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-840
@@ -29,7 +29,7 @@ signatures:
       The router was not told that the client closed the connection and keeps sending data for that `conn_id`. A few
       messages as a connection closes are normal.
     steps:
-      - do: Restart the tunneler if the flood continues.
+      - repair: Restart the tunneler if the flood continues.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1110
@@ -42,7 +42,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#1110, fixed: [1.5.3], conclusive: false}
     meaning: Every dropped packet is logged. The buffer shortage is real, caused by slow readers or heavy UDP traffic.
     steps:
-      - do: Restart the tunneler if the messages continue.
+      - repair: Restart the tunneler if the messages continue.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-819
@@ -56,7 +56,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#819, fixed: [1.4.5]}
     meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-816
     title: Tunneler crashes when a cluster member has no client API
@@ -69,7 +69,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#816, fixed: [1.4.2], since: '1.3.0'}
     meaning: The controller list includes a member with no client API URL.
     steps:
-      - do: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
+      - repair: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
 
   - id: defect-ziti-sdk-c-814
     title: Tunneler crashes when refreshing an expired API session
@@ -82,7 +82,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#814, fixed: [1.4.1], since: '1.2.0'}
     meaning: The token update arrives after the previous API session has ended.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-810
     title: 'Client drops router messages: misaligned message headers'
@@ -96,7 +96,7 @@ signatures:
       The client wrongly rejects a message whose last header is empty, losing a dial or its data. If the error
       includes lengths, as in fixed versions, the message really is malformed.
     steps:
-      - do: Upgrade to ziti-edge-tunnel 1.3.9 or later.
+      - prevent: Upgrade to ziti-edge-tunnel 1.3.9 or later.
 
   - id: defect-ziti-sdk-c-804
     title: HA enrollment intermittently fails to verify the JWT signature
@@ -110,7 +110,7 @@ signatures:
       The client verifies the token against a controller that did not sign it. A TLS proxy, or a server certificate
       replaced since the token was issued, causes the same error.
     steps:
-      - do: >-
+      - repair: >-
           Retry the enrollment, which picks a controller at random. If it always fails, bypass any TLS proxy and use a
           new token.
 
@@ -124,7 +124,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#644, fixed: [1.3.6], conclusive: false}
     meaning: The router holds an invalid public key for the hosting tunneler, so every dial through that router fails.
     steps:
-      - do: Restart the hosting tunneler.
+      - repair: Restart the hosting tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1068
@@ -137,7 +137,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#1068, fixed: [1.3.4]}
     meaning: The tunneler looks for a leftover network adapter and logs an error when, as expected, there is none.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-ziti-tunnel-sdk-c-1073
     title: Tunneler does not save a new controller address
@@ -152,7 +152,7 @@ signatures:
       restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix. Healthy logs have the same info message, so zlog
       does not report this bug from a log.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade the tunneler to 1.3.3 or later before its next restart, and keep the old controller address
           reachable until then.
 
@@ -167,7 +167,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
     meaning: Disabling or removing an identity while its controller is unreachable triggers the crash.
     steps:
-      - do: Leave the identity enabled until the controller is reachable.
+      - repair: Leave the identity enabled until the controller is reachable.
 
   - id: defect-ziti-sdk-c-761
     title: Tunneler crashes on wake or unlock with a disabled identity
@@ -182,7 +182,7 @@ signatures:
       The crash has been seen on macOS, where the log ends at the state change message. Every wake or unlock logs that
       info message, so only `zlog explain` recognizes it.
     steps:
-      - do: Restart the tunneler, or reconnect in the app.
+      - repair: Restart the tunneler, or reconnect in the app.
 
   - id: defect-ziti-tunnel-sdk-c-1023
     title: Hosting tunneler hangs at 100% CPU while binding a service
@@ -194,7 +194,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#1023, fixed: [1.2.4], since: '1.2.3', conclusive: false}
     meaning: The tunneler retries in a tight loop before the service's session has arrived, and all traffic stops.
     steps:
-      - do: Upgrade to ziti-edge-tunnel 1.2.4 or later.
+      - prevent: Upgrade to ziti-edge-tunnel 1.2.4 or later.
 
   - id: defect-ziti-tunnel-sdk-c-961
     title: Tunneler hangs at 100% CPU after a client aborts a connection
@@ -206,7 +206,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#961, fixed: [1.1.4, 1.2.0], conclusive: false}
     meaning: Closing a connection mid-dial creates a cycle in the TCP connection list, which stalls all connections.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-883
@@ -220,7 +220,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#883, fixed: [1.0.4]}
     meaning: The controller's response contained no recovery codes.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-850
     title: Tunneler crashes when a cluster member has no API version
@@ -233,7 +233,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#850, fixed: [1.5.8]}
     meaning: The controller list includes a member whose API entry has no version.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-781
     title: Tunneler crashes on an external JWT signer with no auth URL
@@ -248,7 +248,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#781, fixed: [1.3.0]}
     meaning: Authenticating through the signer triggers the crash.
     steps:
-      - do: Set the signer's external auth URL.
+      - repair: Set the signer's external auth URL.
 
   - id: defect-ziti-tunnel-sdk-c-900
     title: Tunneler crashes at startup on an early router connection
@@ -261,7 +261,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0]}
     meaning: An edge router connected before the identity's details had loaded.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-680
     title: Tunneler crashes during third-party CA (ottca) enrollment
@@ -274,7 +274,9 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#680, fixed: [1.0.5]}
     meaning: The crash occurs after the controller has accepted the certificate, so the JWT cannot be used again.
     steps:
-      - do: >-
+      - repair: >-
           Delete the identity's new authenticator and create another `ottca` enrollment. Then enroll with the ziti CLI:
           `ziti edge enroll FILE.jwt --cert CERT --key KEY`.
         warning: deleting an authenticator locks out any device that uses it.
+        risky: true # REVIEW
+        for: any

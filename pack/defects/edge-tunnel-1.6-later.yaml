@@ -15,7 +15,7 @@ signatures:
       A connection closed with at least 100 MB of undelivered data. Data for a slow receiver is buffered without
       limit, pinning a CPU core until the OS kills the tunneler.
     steps:
-      - do: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
+      - repair: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
     samples:
       match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 734003200 bytes of undelivered data']
       no-match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 4096 bytes of undelivered data']
@@ -31,7 +31,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1120, fixed: [1.18.7], since: '1.18.6', conclusive: false}
     meaning: The crash occurs only while system uptime is under one minute.
     steps:
-      - do: Restart the tunneler once the host has been up for a minute.
+      - repair: Restart the tunneler once the host has been up for a minute.
 
   - id: defect-ziti-tunnel-sdk-c-1403
     title: Tunneler loses an identity file when saving it fails
@@ -53,7 +53,7 @@ signatures:
       The write failed, for example on a full disk. Affected versions rename the old file first, so the identity file is
       then missing or incomplete and will not load after a restart.
     steps:
-      - do: >-
+      - repair: >-
           Free disk space or fix permissions. If the identity file is missing or incomplete, restore it from its `.bak`
           file.
 
@@ -70,7 +70,7 @@ signatures:
       A request that the tunneler sends only once after authenticating failed. Until it re-authenticates, the identity
       can be left without services, routers or posture checks.
     steps:
-      - do: >-
+      - repair: >-
           If the identity has no services once the controller is reachable, disable and re-enable it, or restart the
           tunneler.
         warning: restarting drops all connections through this tunneler.
@@ -89,7 +89,7 @@ signatures:
       The renewal causes a use-after-free, which strikes no later than the identity's next authentication. Every
       successful renewal logs the same info messages, so only `zlog explain` recognizes them.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-1106
     title: Tunneler loops between OIDC and legacy authentication
@@ -103,7 +103,7 @@ signatures:
       The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
       methods indefinitely at 100% CPU. A few messages at startup are harmless.
     steps:
-      - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+      - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-android-484
     title: Android app crashes with BUS_ADRALN on 32-bit ARM
@@ -121,7 +121,7 @@ signatures:
       The crash occurs when the tunnel starts or an identity is added. The fixed version refers to ziti-tunnel, whose
       version the app shows next to its own.
     steps:
-      - do: Update the app to a build with ziti-tunnel 1.17.1 or later.
+      - repair: Update the app to a build with ziti-tunnel 1.17.1 or later.
     samples:
       match:
         - '03-02 08:00:01.250  4100  4122 F libc    : Fatal signal 7 (SIGBUS), code 1 (BUS_ADRALN), fault addr 0xd10c4a21 in tid 4122 (worker), pid 4100 (openziti.mobile)'
@@ -140,7 +140,7 @@ signatures:
       The client keeps using the old token, and its connections fail when that token expires. A dropped router
       connection causes the same message.
     steps:
-      - do: Restart the tunneler if dials keep failing.
+      - repair: Restart the tunneler if dials keep failing.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1005
@@ -155,7 +155,7 @@ signatures:
       Disabling or removing an identity that uses legacy authentication, or stopping the tunneler, triggers the crash.
       Any other double free prints the same message.
     steps:
-      - do: Upgrade to ziti-edge-tunnel 1.11.1 or later.
+      - prevent: Upgrade to ziti-edge-tunnel 1.11.1 or later.
 
   - id: defect-ziti-sdk-c-986
     title: Tunneler logs a spurious invalid JWT error
@@ -167,7 +167,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#986, fixed: [1.10.7], since: '1.9.8'}
     meaning: At DEBUG level or during a state dump, the tunneler tries to parse a valid legacy token as a JWT.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-ziti-sdk-c-980
     title: Tunneler keeps retrying a bind with an expired session
@@ -180,7 +180,7 @@ signatures:
     meaning: >-
       The router rejects every attempt, so the service has no terminator there. Any failed bind logs this debug message.
     steps:
-      - do: Restart the hosting tunneler if the terminator is still missing.
+      - repair: Restart the hosting tunneler if the terminator is still missing.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-972
@@ -194,7 +194,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#972, fixed: [1.10.1], since: '1.9.7', conclusive: false}
     meaning: With OIDC enabled on a controller before 1.4.0, authentication succeeds but all later requests fail.
     steps:
-      - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+      - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-sdk-c-1253
     title: Hosting tunneler rejects an address that is not in allowedAddresses
@@ -208,8 +208,10 @@ signatures:
       The service's host config does not list the requested address. Affected versions also reject a listed hostname
       that differs only in case.
     steps:
-      - do: If clients should reach the address, add it to `allowedAddresses` exactly as the error shows it.
+      - repair: If clients should reach the address, add it to `allowedAddresses` exactly as the error shows it.
         warning: every client of the service can reach whatever you allow here.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-ziti-tunnel-sdk-c-1244
     title: Hosting tunneler crashes when it loses a service
@@ -222,7 +224,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#1244, fixed: [1.9.9], since: '1.4.5', conclusive: false}
     meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-961
     title: Tunneler crashes at startup with an older OIDC-enabled controller
@@ -237,7 +239,7 @@ signatures:
       Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15. Healthy logs
       have the same info message, so zlog does not report this bug from a log.
     steps:
-      - do: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+      - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-sdk-c-939
     title: Tunneler crashes when an identity is removed
@@ -250,7 +252,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#939, fixed: [1.7.19], conclusive: false}
     meaning: Logging the identity's name during removal or shutdown causes a use-after-free.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-905
     title: Dials fail with invalid session after Dial access is restored
@@ -264,7 +266,7 @@ signatures:
       The client keeps the session from before its access was revoked, so every dial fails. A single message after a
       policy change is normal.
     steps:
-      - do: Disable and re-enable the identity, or restart the tunneler.
+      - repair: Disable and re-enable the identity, or restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-861
@@ -279,7 +281,7 @@ signatures:
     meaning: >-
       The tunneler does not retry a bind that failed during the restarts. Any failed bind logs this debug message.
     steps:
-      - do: >-
+      - repair: >-
           Restart the hosting tunneler if terminators are still missing. In the future, wait a few minutes between
           controller restarts.
         warning: restarting drops all connections through this tunneler.
@@ -295,7 +297,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#872, fixed: [1.6.0], since: '1.2.0'}
     meaning: The identity file references a key in the original Windows or macOS host's key store.
     steps:
-      - do: Enroll this host with its own JWT instead of copying an identity.
+      - repair: Enroll this host with its own JWT instead of copying an identity.
 
   - id: defect-desktop-edge-win-824
     title: 'Re-enrolling an identity on Windows fails: Object already exists'
@@ -307,7 +309,7 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#824, fixed: [1.6.0], conclusive: false}
     meaning: The key store still holds the key from this identity's previous enrollment.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade the tunneler to 1.6.0 or later, or enroll without the key store, which saves the private key in the
           identity file.
 
@@ -323,7 +325,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#920, fixed: []}
     meaning: The controller's certificate no longer matches the JWT used for URL or network JWT enrollment.
     steps:
-      - do: Download a new network JWT from the controller.
+      - repair: Download a new network JWT from the controller.
 
   - id: defect-ziti-sdk-c-1117
     title: 'OIDC token refresh is stuck: refresh is already in progress'
@@ -337,7 +339,7 @@ signatures:
       A refresh request was lost when its connection dropped. All later refreshes are skipped, so the identity loses
       access. The message is logged only at debug level, and an occasional one is normal.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1065
@@ -351,7 +353,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1065, fixed: [1.17.1]}
     meaning: The crash occurs while reading an incoming message.
     steps:
-      - do: Upgrade the tunneler to 1.17.1 or later, or move to a 64-bit OS.
+      - prevent: Upgrade the tunneler to 1.17.1 or later, or move to a 64-bit OS.
 
   - id: defect-ziti-sdk-c-1025
     title: Tunneler crashes connecting to a router before its identity loads
@@ -364,7 +366,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0]}
     meaning: The request for the identity's details timed out, and an edge router was discovered first.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-1025-2
     title: OIDC token refresh does not recover from a network outage
@@ -378,7 +380,7 @@ signatures:
       An outage can permanently break the connection that refreshes the token, so the identity loses access when its
       token expires.
     steps:
-      - do: Restart the tunneler if the failures continue after the network is back.
+      - repair: Restart the tunneler if the failures continue after the network is back.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-977
@@ -392,7 +394,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#977, fixed: [1.10.3]}
     meaning: The forced refresh segfaults if the identity has not yet reached its controller.
     steps:
-      - do: Wait until the controller is reachable before refreshing the identity.
+      - repair: Wait until the controller is reachable before refreshing the identity.
 
   - id: defect-ziti-sdk-c-928
     title: Tunneler hangs at 100% CPU processing timers
@@ -406,5 +408,5 @@ signatures:
       A timer keeps rescheduling itself with no delay, and all traffic stops. A healthy tunneler is in
       `ztx_process_deadlines` only briefly.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.

@@ -14,7 +14,7 @@ signatures:
     bug: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
     meaning: The panic occurs on the tunneler's first service list request.
     steps:
-      - do: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
+      - prevent: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
         warning: without that listener, the router neither hosts nor intercepts services.
 
   - id: defect-edge-1164
@@ -28,7 +28,7 @@ signatures:
     bug: {issue: openziti/edge#1164, fixed: [0.26.6]}
     meaning: The panic occurs while logging the start of the connection.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-895
     title: Router panics on an SRV, MX or TXT query
@@ -43,7 +43,7 @@ signatures:
       The query is for a wildcard service that the router hosts. Versions 0.25.3 and earlier crash; later ones only
       log `panic during xgress dial`.
     steps:
-      - do: Restart the router if it has not restarted automatically. Host wildcard services on a fixed version.
+      - repair: Restart the router if it has not restarted automatically. Host wildcard services on a fixed version.
 
   - id: defect-edge-1055
     title: Router panics on a client's second connection
@@ -57,7 +57,7 @@ signatures:
     bug: {issue: openziti/edge#1055, fixed: [0.25.13], since: '0.25.11'}
     meaning: The panic occurs when both connections use the same API session.
     steps:
-      - do: Upgrade the router to 0.25.13 or later.
+      - prevent: Upgrade the router to 0.25.13 or later.
 
   - id: defect-edge-1025
     title: Router panics when a service is removed before its terminator exists
@@ -71,7 +71,7 @@ signatures:
     meaning: >-
       The router lost a hosted service during terminator setup, for example because of a missing edge router policy.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-402
     title: Router crashes with a stack overflow on a proxy listener
@@ -84,7 +84,7 @@ signatures:
     bug: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
     meaning: The first data on a listener with the `proxy` binding triggers the crash.
     steps:
-      - do: Upgrade the router to 0.25.8 or later.
+      - prevent: Upgrade the router to 0.25.8 or later.
 
   - id: defect-edge-1002
     title: Router panics when its control channel reconnects
@@ -98,7 +98,7 @@ signatures:
     bug: {issue: openziti/edge#1002, fixed: [0.25.7], since: '0.25.5'}
     meaning: The panic occurs if the tunnel listener is absent or has not started yet.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-338
     title: Router panics on a duplicate link channel
@@ -114,7 +114,7 @@ signatures:
     bug: {issue: openziti/fabric#338, fixed: [0.25.4], since: '0.24.5'}
     meaning: A peer opened a second channel of the same type for an existing link.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-340
     title: Router panics when stopped during startup
@@ -127,7 +127,7 @@ signatures:
     bug: {issue: openziti/fabric#340, fixed: [0.25.4]}
     meaning: Shutdown closes a channel that has not been initialized yet.
     steps:
-      - do: Ignore the panic; no data is lost.
+      - repair: Ignore the panic; no data is lost.
 
   - id: defect-fabric-329
     title: Router panics on a duplicate link at startup
@@ -140,7 +140,7 @@ signatures:
     bug: {issue: openziti/fabric#329, fixed: [0.25.1], since: '0.25.0'}
     meaning: A peer that already has a link dialed another before the control channel was up.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-channel-15
     title: Router leaks a goroutine for every closed connection
@@ -154,7 +154,7 @@ signatures:
       Memory use grows steadily. The dump shows {count|hundreds of} goroutines in `txer`, and a healthy router has one
       per open connection.
     steps:
-      - do: Restart the router before it runs out of memory.
+      - repair: Restart the router before it runs out of memory.
         warning: restarting drops all connections through this router.
     samples:
       match:
@@ -180,7 +180,7 @@ signatures:
     bug: {issue: openziti/fabric#297, fixed: [0.24.2], since: '0.23.0'}
     meaning: A peer dialed a link before the control channel was up.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-843-2
     title: Router panics intercepting a UDP-only service
@@ -193,7 +193,7 @@ signatures:
     bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade the router to 0.24.0 or later. Until then, add `tcp` to `protocols` in the service's intercept config.
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
@@ -208,7 +208,7 @@ signatures:
     bug: {issue: openziti/fabric#282, fixed: [0.23.0], conclusive: false}
     meaning: The panic occurs during shutdown, and no data is lost.
     steps:
-      - do: Investigate why the router could not reach the controller.
+      - repair: Investigate why the router could not reach the controller.
 
   - id: defect-edge-822-2
     title: Router logs every intercepted UDP packet
@@ -220,7 +220,7 @@ signatures:
     bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
     meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
-      - do: Ignore the messages, or set the log level to warning.
+      - repair: Ignore the messages, or set the log level to warning.
 
   - id: defect-foundation-266
     title: Router panics closing a listener that never opened
@@ -233,7 +233,7 @@ signatures:
     bug: {issue: openziti/foundation#266, fixed: [0.22.3]}
     meaning: The router was stopped, or aborted startup, before the listener had bound its port.
     steps:
-      - do: Find the error just before the panic, usually `address already in use`.
+      - check: Find the error just before the panic, usually `address already in use`.
 
   - id: defect-fabric-264
     title: Router panics on a dial before its control channel is up
@@ -246,7 +246,7 @@ signatures:
     bug: {issue: openziti/fabric#264, fixed: [0.22.1], since: '0.22.0'}
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-fabric-264-2
     title: Router panics on a dial before its control channel is up
@@ -259,7 +259,7 @@ signatures:
     bug: {issue: openziti/fabric#264, fixed: [0.22.1]}
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
-      - do: Restart the router if it has not restarted automatically. Check that it can reach its controller.
+      - repair: Restart the router if it has not restarted automatically. Check that it can reach its controller.
 
   - id: defect-edge-696
     title: Router panics on a new API session before the initial sync
@@ -273,7 +273,7 @@ signatures:
     bug: {issue: openziti/edge#696, fixed: [0.20.10], since: '0.20.9'}
     meaning: The controller announced an API session before sending the full list, usually just after router startup.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-foundation-237
     title: Router deadlocks while reconnecting to the controller
@@ -287,7 +287,7 @@ signatures:
       A second network failure during the reconnect leaves the router offline. A goroutine dump shows it waiting for a
       lock.
     steps:
-      - do: Restart the router.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-edge-623
@@ -300,7 +300,7 @@ signatures:
     bug: {issue: openziti/edge#623, fixed: [0.19.9], since: '0.19.8'}
     meaning: The router stops accepting connections. A goroutine dump shows it waiting for a lock.
     steps:
-      - do: Restart the router.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-fabric-223
@@ -314,7 +314,7 @@ signatures:
     bug: {issue: openziti/fabric#223, fixed: [0.19.8]}
     meaning: 'Stopping the router triggers `reflect.MakeSlice: negative cap`.'
     steps:
-      - do: Ignore the panic; no data is lost.
+      - repair: Ignore the panic; no data is lost.
 
   - id: defect-foundation-207-2
     title: Router panics on a malformed channel message
@@ -327,7 +327,7 @@ signatures:
     bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Identify the peer from the connections logged
           before the panic.
 
@@ -342,7 +342,7 @@ signatures:
     bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-509-2
     title: Router crashes on concurrent map access when a client disconnects
@@ -355,7 +355,7 @@ signatures:
     bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-492
     title: Client's channel to the router hangs when a connection closes
@@ -369,5 +369,5 @@ signatures:
       Closing a connection with a full receive queue blocks the client's whole channel. The hang is visible in a
       goroutine dump.
     steps:
-      - do: Reconnect the client or restart the router.
+      - repair: Reconnect the client or restart the router.
         warning: restarting drops all connections through this router.

@@ -12,7 +12,7 @@ signatures:
     bug: {issue: openziti/ziti#1726, fixed: [0.32.2], since: '0.31.1'}
     meaning: The router stops retrying because the terminator already exists. Hosting is unaffected.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-channel-123
     title: Router's link dial hangs waiting for a hello response
@@ -27,7 +27,7 @@ signatures:
       The peer accepted the connection but never responded, and the router neither times out nor redials. A goroutine
       dump shows minutes in `IO wait`.
     steps:
-      - do: Restart the router, and check for a firewall or proxy that drops link traffic.
+      - repair: Restart the router, and check for a firewall or proxy that drops link traffic.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1414
@@ -42,7 +42,7 @@ signatures:
       The tunneler silently intercepts and hosts nothing. A goroutine dump shows it in `GetResults` for more than 30
       seconds.
     steps:
-      - do: Restart the router.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-edge-1597
@@ -55,7 +55,7 @@ signatures:
     bug: {issue: openziti/edge#1597, fixed: [0.30.2], conclusive: false}
     meaning: The API session has not changed. The message is accurate only once after startup or a long outage.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-edge-1509
     title: Router logs a spurious terminator removal failure
@@ -67,7 +67,8 @@ signatures:
     bug: {issue: openziti/edge#1509, fixed: [0.28.1], since: '0.25.11', conclusive: false}
     meaning: When a hosting client disconnects, the router removes its terminators twice and the second attempt fails.
     steps:
-      - do: Ignore this message if the client's terminators are no longer in `ziti edge list terminators 'limit none'`.
+      - repair: >-
+          Ignore this message if the client's terminators are no longer in `ziti edge list terminators 'limit none'`.
 
   - id: defect-ziti-1815
     title: Router panics when an API session sync fails
@@ -81,7 +82,7 @@ signatures:
     bug: {issue: openziti/ziti#1815, fixed: [0.33.0]}
     meaning: The controller's API session list arrived late or incomplete, and the router ran its failure handler twice.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-1741
     title: Router keeps a dead link and rejects its replacements as duplicates
@@ -97,7 +98,7 @@ signatures:
       The peer has lost the link, but this router still holds it and closes each new one. A single message is normal
       when two routers dial each other at the same time.
     steps:
-      - do: Restart the router that keeps logging this message.
+      - repair: Restart the router that keeps logging this message.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1645
@@ -114,7 +115,7 @@ signatures:
       Both routers use the same link ID and cannot agree on which duplicate to close. A single message is normal when
       two routers dial each other at the same time.
     steps:
-      - do: Restart either router.
+      - repair: Restart either router.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1513
@@ -130,9 +131,11 @@ signatures:
       The DNS server cannot bind its port, or the system resolver does not use it. Fixed versions log the same error
       and keep running.
     steps:
-      - do: >-
+      - repair: >-
           Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
           first nameserver. For `permission denied`, grant the router CAP_NET_BIND_SERVICE instead.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-ziti-1471
     title: Router links are missing after a controller restart
@@ -144,7 +147,7 @@ signatures:
     bug: {issue: openziti/ziti#1471, fixed: [0.31.0], conclusive: false}
     meaning: After the controller crashes or restarts, routers redial existing links, which fail as already registered.
     steps:
-      - do: Restart the routers that are missing links.
+      - repair: Restart the routers that are missing links.
         warning: restarting a router drops all connections through it.
 
   - id: defect-fabric-706
@@ -158,7 +161,7 @@ signatures:
     bug: {issue: openziti/fabric#706, fixed: [0.28.0]}
     meaning: The link was closed before its setup had finished.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-edge-1350
     title: Router hangs when many sessions are removed at once
@@ -170,7 +173,7 @@ signatures:
     bug: {issue: openziti/edge#1350, fixed: [0.27.6], conclusive: false}
     meaning: The router stops processing session messages. The hang is visible in a goroutine dump.
     steps:
-      - do: Restart the router.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-edge-1366
@@ -185,7 +188,7 @@ signatures:
       The controller also returns this error when only the service session is unknown or expired. The fix is in the
       controller.
     steps:
-      - do: If the error persists, restart the client to replace both sessions.
+      - repair: If the error persists, restart the client to replace both sessions.
 
   - id: defect-fabric-638
     title: Router or controller panics on 32-bit ARM
@@ -197,5 +200,5 @@ signatures:
     bug: {issue: openziti/fabric#638, fixed: [0.27.6], conclusive: false}
     meaning: The process fails with `unaligned 64-bit atomic operation`.
     steps:
-      - do: >-
+      - repair: >-
           Move to a 64-bit OS, or upgrade to 1.6.6 or later, which also fixes a similar crash (openziti/sdk-golang#754).

@@ -15,7 +15,7 @@ signatures:
       The router lost its only update worker and enforces stale policies. After 1,000 queued changes, its control
       channel hangs too, as a goroutine dump shows.
     steps:
-      - do: Restart the router.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2692
@@ -31,11 +31,13 @@ signatures:
       message is legitimate if a controller really was removed. Healthy logs have the same info message, so zlog does
       not report this bug from a log.
     steps:
-      - do: >-
+      - prevent: >-
           Upgrade the controller to 1.3.2 or later. Then stop the router, delete its endpoints file (by default,
           `endpoints` beside its config), and start it to reload the addresses from its config.
         warning: >-
           stopping drops all connections through this router. Confirm that the addresses in its config are current.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-ziti-2947
     title: Router with no edge or tunnel binding panics after four hours
@@ -51,7 +53,7 @@ signatures:
       Four hours after startup, the router prunes its terminator ID cache. A router that has neither listener hits a nil
       pointer dereference in `GetTerminatorIdCache`.
     steps:
-      - do: Upgrade the router to 1.5.4 or later.
+      - prevent: Upgrade the router to 1.5.4 or later.
 
   - id: defect-ziti-2934
     title: Router rejects valid API session certificates
@@ -65,7 +67,7 @@ signatures:
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - do: Upgrade the routers to 1.5.1 or later.
+      - prevent: Upgrade the routers to 1.5.1 or later.
 
   - id: defect-ziti-2860
     title: Router health checks are disabled by a SAN mismatch
@@ -79,7 +81,7 @@ signatures:
       The health check listener's address is not in the router's certificate. Fixed versions log the same message but
       run the checks.
     steps:
-      - do: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
+      - repair: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2845
@@ -95,7 +97,8 @@ signatures:
       The router's certificate is not valid for the health check listener. Fixed versions log the same error but still
       start.
     steps:
-      - do: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and start the router.
+      - repair: >-
+          Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and start the router.
 
   - id: defect-ziti-2774
     title: Router rejects valid API session certificates
@@ -109,7 +112,7 @@ signatures:
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - do: Upgrade the routers to 1.4.0 or later.
+      - prevent: Upgrade the routers to 1.4.0 or later.
 
   - id: defect-ziti-2482
     title: Router tries to start a DNS resolver in host or proxy mode
@@ -122,9 +125,11 @@ signatures:
     meaning: >-
       These modes do not need the resolver. In tproxy mode, the same error means that service names will not resolve.
     steps:
-      - do: >-
+      - repair: >-
           If the router runs in tproxy mode, free port 53, grant CAP_NET_BIND_SERVICE or correct `resolver`, as the
           error requires. In other modes, ignore the error.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-ziti-2424
     title: Router reports a valid healthChecks section as invalid
@@ -138,7 +143,7 @@ signatures:
       Any configured health check triggers the message at startup. In fixed versions, it indicates a real config
       error.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-ziti-2374
     title: 'Router rejects valid JWTs: invalid audience'
@@ -151,7 +156,7 @@ signatures:
     bug: {issue: openziti/ziti#2374, fixed: [1.1.10]}
     meaning: The router requires both accepted audiences instead of either one.
     steps:
-      - do: Upgrade the routers to 1.1.10 or later.
+      - prevent: Upgrade the routers to 1.1.10 or later.
 
   - id: defect-ziti-2064
     title: Router panics when a link closes during setup
@@ -168,4 +173,4 @@ signatures:
       The link's second channel was still being established. Faulty 1.5 development builds produced a very similar
       stack trace.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.

@@ -14,7 +14,7 @@ signatures:
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
-      - do: Give each service a unique hostname.
+      - repair: Give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-ziti-3769
@@ -29,7 +29,7 @@ signatures:
       The controller restarted with a different ID in its certificate, and the connected router still looks for the
       old one. The error is legitimate if no controller is connected.
     steps:
-      - do: Restart the router.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3526
@@ -56,7 +56,7 @@ signatures:
       The dialed address differs from the new one in `link already known` for that peer. Usually, however, `error
       dialing link` just means that the peer is unreachable.
     steps:
-      - do: If the logged address is outdated, restart the dialing router.
+      - repair: If the logged address is outdated, restart the dialing router.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3154
@@ -71,7 +71,7 @@ signatures:
       The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
       services with an intercept config.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-ziti-3119
     title: Router crashes on concurrent map access when reporting sessions
@@ -84,7 +84,7 @@ signatures:
     bug: {issue: openziti/ziti#3119, fixed: [1.6.3], conclusive: false}
     meaning: The router sends one shared message about its clients' sessions to several controllers concurrently.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-3072
     title: 'Reconnected client cannot dial or bind: API session not found'
@@ -97,7 +97,7 @@ signatures:
     meaning: >-
       Two connections shared one client ID, usually during a reconnect. Closing one removed the other's API session.
     steps:
-      - do: Restart the client.
+      - repair: Restart the client.
 
   - id: defect-ziti-3072-2
     title: Router panics on a bind update from a reconnected client
@@ -111,7 +111,7 @@ signatures:
     meaning: >-
       Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-3072-3
     title: Router panics on a health event from a reconnected client
@@ -124,7 +124,7 @@ signatures:
     bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
     steps:
-      - do: Restart the router if it has not restarted automatically.
+      - repair: Restart the router if it has not restarted automatically.
 
   - id: defect-ziti-4296
     title: Router panics on a malformed bind request
@@ -139,7 +139,7 @@ signatures:
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
     steps:
-      - do: Restart the router, and look for a custom client among the identities with Bind permission.
+      - repair: Restart the router, and look for a custom client among the identities with Bind permission.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4296-2
@@ -155,7 +155,7 @@ signatures:
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
     steps:
-      - do: Restart the router, and look for a custom client among the identities with Bind permission.
+      - repair: Restart the router, and look for a custom client among the identities with Bind permission.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4184
@@ -171,7 +171,7 @@ signatures:
       UDP flows, are never cleaned up, so memory use keeps growing.
     see-also: A 1.6 router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
     steps:
-      - do: >-
+      - check: >-
           Count `drainDeadlines` in a full goroutine dump. If there are thousands, restart the router before it runs
           out of memory.
         warning: restarting drops all connections through this router.
@@ -199,7 +199,7 @@ signatures:
     bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture
           check.
 
@@ -214,7 +214,7 @@ signatures:
     bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture
           check.
 
@@ -230,7 +230,7 @@ signatures:
     bug: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The check prompts on wake or unlock, but the client has never reported either event.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-3277
@@ -246,7 +246,7 @@ signatures:
       Closing a connection with a full receive queue blocks the client's whole channel. A goroutine dump shows it in
       `baseMsgQ.Push`.
     steps:
-      - do: Reconnect the client or restart the router.
+      - repair: Reconnect the client or restart the router.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3265
@@ -262,7 +262,7 @@ signatures:
       Data arrived for a circuit that was being removed; fixed versions log this at debug level. A large burst can
       also indicate a failed link.
     steps:
-      - do: Ignore these messages unless connections drop at the same time.
+      - repair: Ignore these messages unless connections drop at the same time.
 
   - id: defect-ziti-4114
     title: Inspecting ERT terminators crashes a router with no tunnel listener
@@ -278,7 +278,7 @@ signatures:
     meaning: >-
       `ziti fabric validate router-ert-terminators` and `ziti fabric inspect ert-terminators` both trigger the panic.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Until you upgrade, run these commands only against
           routers with a tunnel listener.
 
@@ -295,7 +295,7 @@ signatures:
     meaning: >-
       The channel closed while dialing an underlay, and the dialer loops indefinitely. A single message is normal.
     steps:
-      - do: Restart the affected process.
+      - repair: Restart the affected process.
         warning: restarting drops all connections through this process.
 
   - id: defect-sdk-golang-754
@@ -310,7 +310,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - do: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
+      - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
 
   - id: defect-sdk-golang-754-2
     title: Router on 32-bit ARM panics when forwarding data
@@ -323,4 +323,4 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - do: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
+      - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.

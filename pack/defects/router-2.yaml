@@ -15,7 +15,7 @@ signatures:
       not learn its new signing key, so new sessions fail until it restarts. A few `public key not found` errors are
       normal just after a controller joins.
     steps:
-      - do: >-
+      - repair: >-
           Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
           `ziti-controller-cert-renewal` run.
         warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
@@ -34,7 +34,7 @@ signatures:
       The router requires an empty signer when a single-process check specifies none. If the check does list signers,
       the denial may be correct, although the error shows hashes instead of signers.
     steps:
-      - do: If the check lists no signer, replace it with a `process-multi` check, which is unaffected.
+      - repair: If the check lists no signer, replace it with a `process-multi` check, which is unaffected.
         warning: >-
           copy its OS, path, hashes and attributes, and add the new check to its policies before deleting the old one.
           Without hashes, any binary at that path passes.
@@ -52,7 +52,7 @@ signatures:
     bug: {issue: openziti/ziti#4319, fixed: [2.0.5, 2.1.0]}
     meaning: The router treats an empty version list as allowing no versions.
     steps:
-      - do: Add a catch-all version range, such as `>=0.0.0`, to the check.
+      - repair: Add a catch-all version range, such as `>=0.0.0`, to the check.
         warning: an update replaces the whole OS list, so repeat its other entries.
 
   - id: defect-ziti-4320
@@ -82,7 +82,7 @@ signatures:
     bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no MAC addresses tried to dial or bind a service that requires the check.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-4260-2
@@ -96,7 +96,7 @@ signatures:
     bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no domain tried to dial or bind a service that requires the check.
     steps:
-      - do: >-
+      - repair: >-
           Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-4318
@@ -111,7 +111,7 @@ signatures:
       The client reported no value for a MAC or domain posture check. The denial is correct; only the stack trace is
       spurious.
     steps:
-      - do: Check whether the client is outdated or lacks permission to read the value.
+      - check: Check whether the client is outdated or lacks permission to read the value.
 
   - id: defect-ziti-4094
     title: Router rejects client certificates from a separate signing root
@@ -125,7 +125,7 @@ signatures:
       The enrollment signing CA has a different root from the controllers' own certificates, and the router does not
       recognize the clients it issued.
     steps:
-      - do: Upgrade the controllers as well as the routers, because the fix needs both.
+      - prevent: Upgrade the controllers as well as the routers, because the fix needs both.
 
   - id: defect-ziti-4149-2
     title: Router service fails with 217/USER after a package upgrade
@@ -139,10 +139,10 @@ signatures:
       Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
       service cannot start, but its identity is intact.
     steps:
-      - do: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
+      - repair: Reinstall the package, which creates the user. On an RPM host, use `dnf reinstall`.
         command: sudo dpkg --configure openziti-router || sudo apt install --reinstall openziti-router
         run-on: the router's host
-      - do: Start the router.
+      - repair: Start the router.
         command: '@start ziti-router'
         run-on: the router's host
 
@@ -160,7 +160,7 @@ signatures:
       `ziti fabric validate router-data-model` panics every router it queries if a session is revoked or an identity
       has a service config override.
     steps:
-      - do: Avoid this command until the routers are upgraded.
+      - prevent: Avoid this command until the routers are upgraded.
 
   - id: defect-ziti-3857
     title: Router rejects external JWT clients after a controller failover
@@ -172,7 +172,7 @@ signatures:
     bug: {issue: openziti/ziti#3857, fixed: [2.0.0], since: '2.0.0-pre12', conclusive: false}
     meaning: This affects 2.0 pre-release clusters in which each controller has its own signing certificate.
     steps:
-      - do: Upgrade the router to 2.0.0 or later.
+      - prevent: Upgrade the router to 2.0.0 or later.
 
   - id: defect-ziti-3493
     title: Controller routes circuits over stale links
@@ -186,7 +186,7 @@ signatures:
       Links closed while a router was disconnected for a long time, but the controller still uses them. The fix is in
       the controller. `invalid link destination` is normal just after a link closes.
     steps:
-      - do: If it persists for one link, restart the controllers one at a time.
+      - repair: If it persists for one link, restart the controllers one at a time.
         warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-ziti-3778
@@ -202,7 +202,7 @@ signatures:
       In 2.0 pre-releases, the router stops hosting or intercepting new services. A goroutine dump shows it sleeping
       indefinitely.
     steps:
-      - do: Upgrade the router to 2.0.0 or later.
+      - prevent: Upgrade the router to 2.0.0 or later.
 
   - id: defect-ziti-4248
     title: Router exits at startup despite having reached a controller
@@ -216,7 +216,7 @@ signatures:
       The startup check can run between a disconnect and a reconnect, and wrongly time out. Usually, however, this
       message means that no controller was reachable.
     steps:
-      - do: Check that a controller is reachable. If the router had connected before this message, restart it.
+      - investigate: Check that a controller is reachable. If the router had connected before this message, restart it.
 
   - id: defect-ziti-4011
     title: Router closes healthy terminators hosted by older Go SDKs
@@ -231,7 +231,7 @@ signatures:
       about 12 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
       same message.
     steps:
-      - do: Rebuild hosting applications with sdk-golang 1.5.4 or later.
+      - repair: Rebuild hosting applications with sdk-golang 1.5.4 or later.
 
   - id: defect-ziti-4202
     title: Router's wss edge listener rejects all connections
@@ -245,7 +245,7 @@ signatures:
     bug: {issue: openziti/ziti#4202, fixed: [2.1.0], since: '2.0.0'}
     meaning: Every connection fails with `no client certificate presented` after the outer handshake.
     steps:
-      - do: >-
+      - repair: >-
           Move non-browser clients to a `tls` listener. On 2.0.x, check release notes after 2.0.3 for
           openziti/ziti#4289.
     samples:
@@ -263,7 +263,7 @@ signatures:
       Each dial to a controller or router that fails during the hello leaves a socket open. More often, `too many open
       files` means that the limit is too low for the number of clients.
     steps:
-      - do: Fix any recurring dial errors and restart the process. If there are none, raise the open file limit.
+      - repair: Fix any recurring dial errors and restart the process. If there are none, raise the open file limit.
         warning: restarting drops all connections through this process.
 
   - id: defect-ziti-3444
@@ -278,7 +278,7 @@ signatures:
     bug: {issue: openziti/ziti#3444, fixed: [2.0.0], since: '1.7.0'}
     meaning: The panic occurs when the OIDC client refreshes its token while both are connected.
     steps:
-      - do: Give each client its own identity.
+      - repair: Give each client its own identity.
 
   - id: defect-ziti-3511
     title: Router cannot proxy a service bound to 0.0.0.0
@@ -290,7 +290,7 @@ signatures:
     bug: {issue: openziti/ziti#3511, fixed: [2.0.0], since: '1.7.0'}
     meaning: The router cannot resolve `0.0.0.0` as the binding in a `proxy.v1` config.
     steps:
-      - do: Set `binding` to an interface name. The proxy listens on that interface's first address.
+      - repair: Set `binding` to an interface name. The proxy listens on that interface's first address.
 
   - id: defect-ziti-3337
     title: Router logs a spurious missing forwarder warning
@@ -302,4 +302,4 @@ signatures:
     bug: {issue: openziti/ziti#3337, fixed: [2.0.0], since: '1.6.6'}
     meaning: Data arrived just after its circuit closed, which is routine. Fixed versions log this at debug level.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.

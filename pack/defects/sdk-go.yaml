@@ -14,8 +14,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#431, product: OpenZiti, fixed: [0.30.4]}
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
-      - do: Restart the application.
-      - do: >-
+      - repair: Restart the application.
+      - repair: >-
           Rebuild the application with sdk-golang 0.20.116 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           0.30.4 or later.
 
@@ -30,8 +30,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#486, product: OpenZiti, fixed: [0.34.0]}
     meaning: The application requested its services while unauthenticated.
     steps:
-      - do: Restart the application.
-      - do: >-
+      - repair: Restart the application.
+      - repair: >-
           Rebuild the application with sdk-golang 0.23.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           0.34.0 or later.
 
@@ -47,7 +47,7 @@ signatures:
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting applications retry without backoff until memory or disk runs out.
     steps:
-      - do: Restart the controllers one at a time, now and after each renewal.
+      - repair: Restart the controllers one at a time, now and after each renewal.
         warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-sdk-golang-887-2
@@ -62,8 +62,8 @@ signatures:
       In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
       bind.
     steps:
-      - do: Restart the application once the controller is reachable.
-      - do: >-
+      - repair: Restart the application once the controller is reachable.
+      - repair: >-
           Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
 
@@ -80,8 +80,8 @@ signatures:
       info or debug message, so only `zlog explain` recognizes it. The fix is in sdk-golang 2.0.0-pre4, and in 1.8
       after 1.8.1.
     steps:
-      - do: Retry the dial, and host the service on more than one instance.
-      - do: >-
+      - repair: Retry the dial, and host the service on more than one instance.
+      - repair: >-
           Rebuild the hosting application with a fixed sdk-golang. If `ziti tunnel` or a router hosts the service,
           upgrade to OpenZiti 2.1.0.
 
@@ -96,8 +96,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#906, product: OpenZiti, fixed: [2.0.0], conclusive: false}
     meaning: The controller did not find the session, and the SDK's record of it has no service.
     steps:
-      - do: Restart the application.
-      - do: >-
+      - repair: Restart the application.
+      - repair: >-
           Rebuild the application with sdk-golang 1.7.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
 
@@ -114,8 +114,8 @@ signatures:
       A request made while all controllers are briefly unreachable blocks indefinitely, along with its callers. The
       hang is visible in a goroutine dump.
     steps:
-      - do: Restart the application.
-      - do: >-
+      - repair: Restart the application.
+      - repair: >-
           Rebuild the application with sdk-golang 1.2.9 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.6.16 or a later 1.6 release, or 1.7.0 or later.
 
@@ -129,7 +129,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#784, product: OpenZiti, fixed: [1.6.7], since: '1.6.6'}
     meaning: The channel was busy during a retransmission, and the payload is resent later.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-sdk-golang-777
     title: Go SDK does not re-authenticate after its OIDC token expires
@@ -142,8 +142,8 @@ signatures:
     meaning: >-
       After sleep or a long outage, sdk-golang 1.2.0 retries the refresh indefinitely instead of authenticating again.
     steps:
-      - do: Restart the application.
-      - do: >-
+      - repair: Restart the application.
+      - repair: >-
           Rebuild the application with sdk-golang 1.2.1 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.6.6 or later.
 
@@ -157,7 +157,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#659, product: OpenZiti, fixed: [1.4.0], conclusive: false}
     meaning: When several threads write to one connection, the peer cannot decrypt the data and the connection closes.
     steps:
-      - do: Serialize the writes to each connection in the sending application.
-      - do: >-
+      - repair: Serialize the writes to each connection in the sending application.
+      - repair: >-
           Rebuild that application with sdk-golang 0.23.45 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.4.0 or later.

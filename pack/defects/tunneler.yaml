@@ -13,7 +13,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-sdk-golang-409
     title: Tunneler cannot parse a router's legacy ws:// URL
@@ -25,7 +25,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#409, fixed: [0.28.1], since: '0.28.0'}
     meaning: The message repeats, but connections over the router's other address still work.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-sdk-golang-393
     title: Tunneler deadlocks during re-authentication
@@ -39,7 +39,7 @@ signatures:
       The API session ended while a router connection was still open, and no new connections are served. A goroutine
       dump shows it waiting for a lock.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-fabric-350
@@ -54,7 +54,7 @@ signatures:
       On multi-router paths, a 0.25.4 controller loses the hosting application's key unless the terminating router
       responds last. Hosting without encryption causes the same error.
     steps:
-      - do: Retry the dial, and upgrade the controller.
+      - repair: Retry the dial, and upgrade the controller.
 
   - id: defect-edge-843
     title: Tunneler panics intercepting a UDP-only service
@@ -67,7 +67,7 @@ signatures:
     bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
-      - do: Add `tcp` to `protocols` in the service's intercept config.
+      - repair: Add `tcp` to `protocols` in the service's intercept config.
 
   - id: defect-edge-822
     title: Tunneler logs every intercepted UDP packet
@@ -79,7 +79,7 @@ signatures:
     bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
     meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
-      - do: Ignore these messages.
+      - repair: Ignore these messages.
 
   - id: defect-sdk-golang-155
     title: Tunneler panics after two failed dial attempts
@@ -93,7 +93,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#155, fixed: [0.20.1]}
     meaning: Both attempts failed despite each having a new session.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-edge-534
     title: Tunneler leaks file descriptors on intercepted UDP traffic
@@ -107,7 +107,7 @@ signatures:
       In tproxy mode, every UDP flow leaves a socket open. Without UDP intercepts, `too many open files` means that
       the limit is too low.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-edge-517
@@ -123,7 +123,7 @@ signatures:
     meaning: >-
       A service was updated, deleted or taken away from the tunneler's identity, and removing its intercept failed.
     steps:
-      - do: Restart the tunneler if it has not restarted automatically.
+      - repair: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-edge-349
     title: Dials to an unencrypted edge_transport service fail
@@ -137,7 +137,7 @@ signatures:
       Key exchange fails on every dial when a service without end-to-end encryption has an `edge_transport`
       terminator.
     steps:
-      - do: Upgrade the routers to 0.17.0 or later.
+      - prevent: Upgrade the routers to 0.17.0 or later.
 
   - id: defect-sdk-golang-84
     title: Tunneler leaks a goroutine on every session refresh
@@ -150,7 +150,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#84, fixed: [0.16.2]}
     meaning: Memory use grows steadily, and the blocked goroutines are visible in a dump.
     steps:
-      - do: Restart the tunneler before it runs out of memory.
+      - repair: Restart the tunneler before it runs out of memory.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-4116-2
@@ -165,7 +165,7 @@ signatures:
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting tunnelers retry without backoff.
     steps:
-      - do: Restart the controllers one at a time, now and after each renewal.
+      - repair: Restart the controllers one at a time, now and after each renewal.
         warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
 
   - id: defect-ziti-3867-2
@@ -180,7 +180,7 @@ signatures:
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
-      - do: Give each service a unique hostname.
+      - repair: Give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-sdk-golang-887
@@ -195,7 +195,7 @@ signatures:
       If the controller is unreachable for too long during the bind, the tunneler does not host that service until it
       restarts.
     steps:
-      - do: Restart the tunneler once the controller is reachable.
+      - repair: Restart the tunneler once the controller is reachable.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-3154-2
@@ -210,7 +210,7 @@ signatures:
       The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
       services with an intercept config.
     steps:
-      - do: Ignore this message.
+      - repair: Ignore this message.
 
   - id: defect-ziti-3648
     title: Tunneler logs a router ID as the circuit ID
@@ -224,7 +224,7 @@ signatures:
       `stopping pipe` is logged twice per connection. The message with `zitiConn` in `dst-local` has the router's ID
       in `circuitId`, which looks like one endless circuit.
     steps:
-      - do: Read the circuit ID from the message with `zitiConn` in `src-local`.
+      - investigate: Read the circuit ID from the message with `zitiConn` in `src-local`.
 
   - id: defect-sdk-golang-777-2
     title: Tunneler does not re-authenticate after its OIDC token expires
@@ -238,7 +238,7 @@ signatures:
       After sleep or a long outage, the tunneler retries the refresh indefinitely instead of authenticating again. The
       message is normal while the controller is unreachable.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-sdk-golang-689
@@ -252,8 +252,8 @@ signatures:
     bug: {issue: openziti/sdk-golang#689, fixed: [1.6.0]}
     meaning: Simultaneous dials or binds modify a map that they share, and the Go runtime stops the process.
     steps:
-      - do: Restart the process if it has not restarted automatically.
-      - do: >-
+      - repair: Restart the process if it has not restarted automatically.
+      - repair: >-
           Rebuild the application with sdk-golang 1.0.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.6.0 or later.
 
@@ -269,7 +269,7 @@ signatures:
       The tunneler keeps trying to refresh a nil API session. Fixed versions append `authenticating` to the message
       and re-authenticate.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-1873
@@ -284,7 +284,8 @@ signatures:
       An interval or timeout written as a string, such as `5s`, fails to parse. Any other invalid service config value
       causes the same error.
     steps:
-      - do: Until you upgrade, remove the health checks or `listenOptions.connectTimeout`, whichever the error names.
+      - repair: >-
+          Until you upgrade, remove the health checks or `listenOptions.connectTimeout`, whichever the error names.
         warning: without health checks, dials still go to a host whose server is down.
 
   - id: defect-ziti-1505
@@ -299,7 +300,7 @@ signatures:
       The process deadlocks until it is killed at the stop timeout. In a goroutine dump, waiting for a lock indicates
       this bug; waiting for a signal is normal.
     steps:
-      - do: Wait for systemd to kill the process, then start it.
+      - repair: Wait for systemd to kill the process, then start it.
 
   - id: defect-ziti-972
     title: ziti tunnel host panics at startup
@@ -312,7 +313,7 @@ signatures:
     bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
     meaning: The command looks up its flags in the wrong place, and crashes with any identity.
     steps:
-      - do: Upgrade the `ziti` binary to 0.27.3 or later.
+      - prevent: Upgrade the `ziti` binary to 0.27.3 or later.
 
   - id: defect-ziti-972-2
     title: ziti tunnel proxy panics at startup
@@ -325,4 +326,4 @@ signatures:
     bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
     meaning: The command looks up its flags in the wrong place, and crashes with any identity.
     steps:
-      - do: Upgrade the `ziti` binary to 0.27.3 or later.
+      - prevent: Upgrade the `ziti` binary to 0.27.3 or later.

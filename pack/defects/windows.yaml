@@ -12,7 +12,7 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#1029, fixed: [2.11.2.6], conclusive: false}
     meaning: The UI's log directory is missing. The tunnel keeps running.
     steps:
-      - do: Restart the `ziti-monitor` service to create the directory.
+      - repair: Restart the `ziti-monitor` service to create the directory.
 
   - id: defect-desktop-edge-win-823
     title: Desktop Edge for Windows UI crashes on fast scrolling
@@ -25,7 +25,7 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#823, fixed: [2.10.6.0]}
     meaning: Scrolling quickly through the identity list throws `System.OverflowException`. The tunnel keeps running.
     steps:
-      - do: Reopen the UI.
+      - repair: Reopen the UI.
 
   - id: defect-desktop-edge-win-852
     title: Enrollment fails with the Windows key store
@@ -39,7 +39,7 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#852, fixed: [2.7.1.7], conclusive: false}
     meaning: Some Windows hosts cannot hold the identity's key in the key store, so the identity cannot be added.
     steps:
-      - do: Add the identity without the key store, an option in Desktop Edge 2.6.0 and later.
+      - repair: Add the identity without the key store, an option in Desktop Edge 2.6.0 and later.
 
   - id: defect-desktop-edge-win-821
     title: Windows identity with a TPM-backed key cannot connect
@@ -53,8 +53,10 @@ signatures:
       The TPM fails to sign with the key, so every controller connection fails. Fixed versions no longer store keys
       there, but existing identities stay broken.
     steps:
-      - do: Forget the identity, then re-enroll it with a new JWT and without the key store.
+      - repair: Forget the identity, then re-enroll it with a new JWT and without the key store.
         warning: forgetting the identity deletes its credentials. Get the new JWT first.
+        risky: true # REVIEW
+        for: any
 
   - id: defect-desktop-edge-win-846
     title: Desktop Edge for Windows UI crashes after a failed enrollment
@@ -67,4 +69,4 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#846, fixed: [2.7.1.6]}
     meaning: Dismissing the error dialog triggers the crash. The tunnel keeps running.
     steps:
-      - do: Reopen the UI, and find the enrollment error in the service log.
+      - repair: Reopen the UI, and find the enrollment error in the service log.

@@ -13,7 +13,7 @@ signatures:
     bug: {issue: openziti/zrok#1180, fixed: []}
     meaning: The command needs an enabled environment, and zrok reports this usage error as a panic.
     steps:
-      - do: Run `zrok2 enable TOKEN`.
+      - repair: Run `zrok2 enable TOKEN`.
 
   - id: defect-zrok-1229
     title: zrok crashes with SIGSEGV on Apple M5 Macs
@@ -27,7 +27,7 @@ signatures:
     bug: {issue: openziti/zrok#1229, fixed: [2.0.3]}
     meaning: Every `zrok` command crashes at startup, before doing any work.
     steps:
-      - do: Upgrade to zrok 2.0.3 or later.
+      - prevent: Upgrade to zrok 2.0.3 or later.
 
   - id: defect-zrok-1032
     title: zrok access public panics without an oauth section
@@ -41,7 +41,7 @@ signatures:
     bug: {issue: openziti/zrok#1032, fixed: [1.1.2], since: '1.1.0'}
     meaning: The frontend dereferences a nil pointer when its config omits `oauth`.
     steps:
-      - do: Upgrade to zrok 1.1.2 or later.
+      - prevent: Upgrade to zrok 1.1.2 or later.
 
   - id: defect-zrok-740
     title: zrok share reserved panics without a share token
@@ -54,7 +54,7 @@ signatures:
     bug: {issue: openziti/zrok#740, fixed: [0.4.41]}
     meaning: The command does not check for its required argument.
     steps:
-      - do: 'Pass the token: `zrok share reserved TOKEN`.'
+      - repair: 'Pass the token: `zrok share reserved TOKEN`.'
 
   - id: defect-zrok-383
     title: zrok panics when the .zrok directory is missing
@@ -67,7 +67,7 @@ signatures:
     bug: {issue: openziti/zrok#383, fixed: [0.4.4]}
     meaning: '`zrok status` and other commands fail on a host where zrok has never been used.'
     steps:
-      - do: Upgrade to zrok 0.4.4 or later.
+      - prevent: Upgrade to zrok 0.4.4 or later.
 
   - id: defect-zrok-244
     title: zrok enable panics before saving the environment
@@ -84,7 +84,7 @@ signatures:
       the crash hides the server's error. If it succeeded, the environment exists on the server but was not saved
       locally.
     steps:
-      - do: Rerun `zrok enable` in an interactive terminal.
+      - repair: Rerun `zrok enable` in an interactive terminal.
 
   - id: defect-zrok-174
     title: zrok panics in verbose mode
@@ -98,4 +98,4 @@ signatures:
     bug: {issue: openziti/zrok#174, fixed: [0.3.0], since: '0.3.0-rc1'}
     meaning: Running `zrok share` or `zrok access` with `-v` in a terminal triggers the panic.
     steps:
-      - do: Omit `-v`, or add `--headless`.
+      - repair: Omit `-v`, or add `--headless`.

@@ -16,9 +16,9 @@ diagnoses:
     resolved-summary: The client's device failed a posture check on the policy for {dial.services}. {dial.changed| }
     cause: Dials are denied until the device passes the check.
     remedy:
-      - do: Review the posture check's requirements.
+      - check: Review the posture check's requirements.
         command: ziti edge list posture-checks 'name="{dial.check|the name}"'
-      - do: Bring the device into compliance, or update the check to allow its current state.
+      - repair: Bring the device into compliance, or update the check to allow its current state.
         warning: a relaxed check applies to every policy that uses it.
     confirm:
       - command: ziti edge list posture-checks 'true limit none'
@@ -47,10 +47,10 @@ diagnoses:
     resolved-summary: The client had not passed MFA, or its MFA had timed out. {dial.changed| }
     cause: MFA applies to one API session, and the check can require it again after a timeout, wake or unlock.
     remedy:
-      - do: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
+      - repair: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
         command: '@tunneler submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}'
         run-on: the client
-      - do: If MFA prompts are too frequent, review the posture check's timeout.
+      - check: If MFA prompts are too frequent, review the posture check's timeout.
         command: ziti edge list posture-checks 'true limit none'
     confirm:
       - command: ziti edge list posture-checks 'true limit none'
@@ -80,9 +80,11 @@ diagnoses:
     remedy:
       - recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
-      - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
+      - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -106,12 +108,14 @@ diagnoses:
     remedy:
       - recipe: recipe-see-access
         with: {client: '{lack.client}', service: '{lack.one}'}
-      - do: >-
+      - repair: >-
           If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
           keeping the policy's other roles.
         command: ziti edge list service-policies 'true limit none'
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}
         expect: '`Dial: N`'
@@ -136,10 +140,12 @@ diagnoses:
     remedy:
       - recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
-      - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
+      - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
-      - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
+        risky: true # REVIEW
+        for: any
+      - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks 'true limit none'
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -169,16 +175,17 @@ diagnoses:
       The routers may be down or unreachable, or the edge router policies and service edge router policies may have no
       router in common.
     remedy:
-      - do: >-
+      - check: >-
           List the edge routers of the identity and of the service. A dial needs an online router that is in both
           lists.
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
-      - do: >-
+      - repair: >-
           If they have none in common, add one with an edge router policy or a service edge router policy. If the
           common routers are offline, start them.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-      - do: If a common router is online, test its advertised edge address, and open that port if the test fails.
+        risky: true # REVIEW
+      - check: If a common router is online, test its advertised edge address, and open that port if the test fails.
         command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
         run-on: the client
     confirm:
@@ -209,10 +216,12 @@ diagnoses:
     remedy:
       - recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
-      - do: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
+      - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
-      - do: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
+        risky: true # REVIEW
+        for: any
+      - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks 'true limit none'
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -241,12 +250,12 @@ diagnoses:
       {dial.changed| }
     cause: Without one, it cannot dial any service.
     remedy:
-      - do: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
+      - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.client|the name}"'
-      - do: >-
+      - repair: >-
           If it should have access, enable it or, if it is missing, create it again with its role attributes and
           enroll the tunneler with the new token.
-      - do: >-
+      - check: >-
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.
     confirm:
@@ -276,9 +285,9 @@ diagnoses:
     resolved-summary: The controller did not recognize the client's session or API session. {dial.changed| }
     cause: The session expired, was deleted or was lost by the controller. Most clients replace it automatically.
     remedy:
-      - do: Restart the client so that it creates a new session.
+      - repair: Restart the client so that it creates a new session.
         warning: restarting drops the client's connections.
-      - do: If dials still fail, check whether the client has lost its Dial access.
+      - check: If dials still fail, check whether the client has lost its Dial access.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -304,14 +313,16 @@ diagnoses:
       The router must be in both an edge router policy for the identity and a service edge router policy for the
       service.
     remedy:
-      - do: >-
+      - check: >-
           List the edge routers of the identity and of the service. A dial needs an online router that is in both
           lists.
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
-      - do: If the identity is missing the router, create an edge router policy.
+      - repair: If the identity is missing the router, create an edge router policy.
         command: ziti edge create edge-router-policy {policy|a name for the policy} --identity-roles @{dial.client|the client identity} --edge-router-roles @{edge-router|the name of the edge router}
-      - do: If the service is missing the router, create a service edge router policy.
+        risky: true # REVIEW
+      - repair: If the service is missing the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {policy|a name for the policy} --service-roles @{dial.service} --edge-router-roles @{edge-router|the name of the edge router}
+        risky: true # REVIEW
     confirm:
       - command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service|the service}
         expect: the router is missing from one of the lists
@@ -335,11 +346,11 @@ diagnoses:
       logs show a host only for {dial.other}.
     cause: A tunneler gives such a connection to only one service, so these dials were probably meant for {dial.other}.
     remedy:
-      - do: Compare the intercept configs of {dial.service} and {dial.other}.
+      - check: Compare the intercept configs of {dial.service} and {dial.other}.
         command: ziti edge list configs 'limit none' -j
-      - do: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
+      - repair: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
         warning: if both services share one config, create a new one. An edit would change both.
-      - do: If {dial.service} is the intended service, check that an identity hosts it.
+      - check: If {dial.service} is the intended service, check that an identity hosts it.
         command: ziti edge policy-advisor services {dial.service} -q
     confirm:
       - command: ziti edge list configs 'limit none' -j
@@ -365,10 +376,10 @@ diagnoses:
       If a user did try, either DNS bypassed the tunneler or the application used a hostname, address or port outside
       the intercept config.
     remedy:
-      - do: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
+      - check: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
         command: '@resolve {dial.name|the hostname being dialed}'
         run-on: the client
-      - do: Compare the hostname and port with the service's intercept config. Add `-j` to see it.
+      - check: Compare the hostname and port with the service's intercept config. Add `-j` to see it.
         command: ziti edge list configs 'limit none'
     confirm:
       - command: '@resolve {dial.name|the hostname being dialed}'
@@ -393,12 +404,12 @@ diagnoses:
       This happens when a controller's certificate is renewed at runtime: routers learn the new key only when that
       controller restarts (openziti/ziti#4116).
     remedy:
-      - do: Restart the controllers one at a time, waiting for each to rejoin.
+      - repair: Restart the controllers one at a time, waiting for each to rejoin.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: never restart two at once, or quorum may be lost. With one controller, new dials pause.
         impact: stop
-      - do: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
+      - check: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
         command: systemctl list-timers 'ziti*'
         run-on: each controller's host
     confirm:

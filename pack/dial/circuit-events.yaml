@@ -38,9 +38,9 @@ signatures:
       The controller has no service with the requested ID or name. A router's `proxy` or `transport` listener asked
       for an unknown service, or it was deleted during the dial.
     steps:
-      - do: Check that the service exists.
+      - check: Check that the service exists.
         command: ziti fabric list services 'limit none'
-      - do: If the failures persist, create the service, or correct its name in the listener's config or its client.
+      - repair: If the failures persist, create the service, or correct its name in the listener's config or its client.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_SERVICE"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -60,7 +60,7 @@ signatures:
       The controller failed to generate an ID for the circuit. The client, the routers and the service are not at
       fault.
     steps:
-      - do: Read the controller's log for the underlying error.
+      - investigate: Read the controller's log for the underlying error.
         command: "@log ziti-controller | grep 'responded with error'"
         run-on: the controller's host
     samples:
@@ -82,14 +82,15 @@ signatures:
       No identity or router is hosting the service. The hosting tunneler may be stopped, disconnected from its edge
       router or missing a Bind policy. If the event has an `instance_id`, only terminators with that identity count.
     steps:
-      - do: Check that ziti-edge-tunnel is running.
+      - check: Check that ziti-edge-tunnel is running.
         command: '@status ziti-edge-tunnel'
         run-on: the hosting tunneler
-      - do: Check that its identity has Bind access.
+      - check: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
-      - do: 'If the identity that should host the service is not listed or shows `Bind: N`, create a Bind policy.'
+      - repair: 'If the identity that should host the service is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
         warning: verify the identity first, because it will receive the service's traffic.
+        risky: true # REVIEW
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -107,11 +108,11 @@ signatures:
     harmless-note: While the terminating router or a controller restarts.
     meaning: The service has terminators, but none of their routers is connected to the controller.
     steps:
-      - do: List the service's terminators to find its routers.
+      - check: List the service's terminators to find its routers.
         command: ziti edge list service terminators {service-id|the service}
-      - do: Check which routers are online.
+      - check: Check which routers are online.
         command: ziti fabric list routers 'true limit none'
-      - do: Start the offline routers, or restore their connection to the controller.
+      - repair: Start the offline routers, or restore their connection to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_ONLINE_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -136,10 +137,10 @@ signatures:
       - cause: An intermediate router is disconnected from this controller.
         check: look at the Online column in `ziti fabric list routers`, logged in to this controller.
     steps:
-      - do: List the links between routers.
+      - check: List the links between routers.
         command: ziti fabric list links 'true limit none'
-      - do: If a link is missing, make one router's link listener reachable from the other.
-      - do: If the links exist, check that each intermediate router is online and allows traversal.
+      - repair: If a link is missing, make one router's link listener reachable from the other.
+      - check: If the links exist, check that each intermediate router is online and allows traversal.
         command: ziti fabric list routers 'true limit none'
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_PATH"}']
@@ -158,9 +159,9 @@ signatures:
     harmless-note: Once, when a link goes down.
     meaning: The controller chose a path, but two adjacent routers on it have no usable link.
     steps:
-      - do: List the links between routers.
+      - check: List the links between routers.
         command: ziti fabric list links 'true limit none'
-      - do: If the failures persist, restore the link that is missing or down.
+      - repair: If the failures persist, restore the link that is missing or down.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"PATH_MISSING_LINK"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -178,9 +179,9 @@ signatures:
     harmless-note: Never.
     meaning: The service refers to a terminator strategy that the controller does not have.
     steps:
-      - do: Check the service's terminator strategy.
+      - check: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
-      - do: Set a valid strategy.
+      - repair: Set a valid strategy.
         command: ziti edge update service {service-id|the service} --terminator-strategy smartrouting
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_STRATEGY"}']
@@ -199,10 +200,10 @@ signatures:
     harmless-note: Never.
     meaning: The service's terminator strategy failed while selecting a terminator.
     steps:
-      - do: Read the controller's log for the underlying error.
+      - investigate: Read the controller's log for the underlying error.
         command: "@log ziti-controller | grep 'responded with error'"
         run-on: the controller's host
-      - do: Check the service's terminator strategy.
+      - check: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"STRATEGY_ERR"}']
@@ -223,9 +224,9 @@ signatures:
       A router on the path did not respond before the route timeout. It is overloaded or hung, its control channel is
       slow, or it is still dialing the backend server.
     steps:
-      - do: Check which routers are online.
+      - check: Check which routers are online.
         command: ziti fabric list routers 'true limit none'
-      - do: Check the load on the routers in the event's path, and their connections to the controller.
+      - check: Check the load on the routers in the event's path, and their connections to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_RESPONSE_TIMEOUT"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -246,7 +247,7 @@ signatures:
       binding or malformed address. Before 2.0 this includes dials that the hosting application rejects and DNS
       failures, and before 0.33.0 also dial timeouts.
     steps:
-      - do: Read the terminating router's log for the underlying error.
+      - investigate: Read the terminating router's log for the underlying error.
         command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
     samples:
@@ -268,9 +269,9 @@ signatures:
       The terminating router no longer has the hosting connection behind this terminator. The controller deletes the
       terminator.
     steps:
-      - do: Check that the service has another terminator.
+      - check: Check that the service has another terminator.
         command: ziti edge list service terminators {service-id|the service}
-      - do: If not, check that ziti-edge-tunnel is running.
+      - check: If not, check that ziti-edge-tunnel is running.
         command: '@status ziti-edge-tunnel'
         run-on: the hosting tunneler
     samples:
@@ -292,9 +293,9 @@ signatures:
       The terminating router reported a manually created terminator as invalid, so the controller set its precedence
       to `failed`.
     steps:
-      - do: Check the binding and address of each terminator.
+      - check: Check the binding and address of each terminator.
         command: ziti edge list service terminators {service-id|the service}
-      - do: Replace the terminator that is wrong.
+      - repair: Replace the terminator that is wrong.
         warning: create the new terminator first, or the service may be left without one.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_MISCONFIGURED_TERMINATOR"}']
@@ -314,10 +315,10 @@ signatures:
     meaning: >-
       The terminating router got no response from the backend server, or from the hosting application if there is one.
     steps:
-      - do: Read the terminating router's log for the underlying error.
+      - investigate: Read the terminating router's log for the underlying error.
         command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
-      - do: Find the backend address in the host config, and test it from the hosting side.
+      - check: Find the backend address in the host config, and test it from the hosting side.
         command: ziti edge list service configs {service-id|the service} -j
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DIAL_TIMED_OUT"}']
@@ -338,10 +339,10 @@ signatures:
       The terminating router connected to the service's backend address and got connection refused. The server is down
       or listening on a different port. Versions before 0.28.1 also used this code for a router timeout.
     steps:
-      - do: Find the backend address in the host config.
+      - check: Find the backend address in the host config.
         command: ziti edge list service configs {service-id|the service} -j
-      - do: Start the server, or correct the address and port in the host config.
-        assumes: server-down
+      - repair: Start the server, or correct the address and port in the host config.
+        for: server-down
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_CONN_REFUSED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -361,11 +362,11 @@ signatures:
       The dial reached the hosting application, which rejected it. A tunneler does this when it cannot connect to the
       backend server.
     steps:
-      - do: Read the hosting tunneler's log for the time of the failure.
+      - investigate: Read the hosting tunneler's log for the time of the failure.
         command: '@log-last ziti-edge-tunnel 200'
         run-on: the hosting tunneler
-      - do: If it cannot connect, start the backend server, or correct its address in the host config.
-        assumes: server-down
+      - repair: If it cannot connect, start the backend server, or correct its address in the host config.
+        for: server-down
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_REJECTED_BY_APPLICATION"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -383,9 +384,9 @@ signatures:
     harmless-note: During a brief DNS outage.
     meaning: The terminating router could not resolve the hostname of the backend server.
     steps:
-      - do: Find the hostname in the host config, and resolve it on the terminating router.
+      - check: Find the hostname in the host config, and resolve it on the terminating router.
         command: ziti edge list service configs {service-id|the service} -j
-      - do: Restore the DNS record or the resolver, or correct the hostname.
+      - repair: Restore the DNS record or the resolver, or correct the hostname.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DNS_RESOLUTION_FAILED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -403,10 +404,11 @@ signatures:
     harmless-note: When a client scans ports.
     meaning: The dialed port is outside the allowed port ranges in the service's host config.
     steps:
-      - do: Compare the ports in the intercept and host configs.
+      - check: Compare the ports in the intercept and host configs.
         command: ziti edge list service configs {service-id|the service} -j
-      - do: Add the port to `allowedPortRanges`, or remove it from the intercept config.
+      - repair: Add the port to `allowedPortRanges`, or remove it from the intercept config.
         warning: every identity that can dial the service gains access to what you add.
+        risky: true # REVIEW
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_PORT_NOT_ALLOWED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -424,9 +426,9 @@ signatures:
     harmless-note: Once, when a link goes down.
     meaning: The controller routed the circuit over a link that one of the routers no longer has.
     steps:
-      - do: Compare the controller's links with those of the routers.
+      - check: Compare the controller's links with those of the routers.
         command: ziti fabric validate router-links
-      - do: If a mismatch persists, restart that router so that it reports its links again.
+      - repair: If a mismatch persists, restart that router so that it reports its links again.
         warning: restarting drops all connections through that router.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_INVALID_LINK_DESTINATION"}']
@@ -446,12 +448,12 @@ signatures:
     meaning: >-
       The terminating router ran out of file descriptors or socket buffers while connecting to the backend server.
     steps:
-      - do: >-
+      - check: >-
           Compare the router's open files with its limit. If the count keeps growing, report a leak; otherwise, raise
           the limit.
         command: sudo grep 'open files' /proc/"${PID:?the PID of the router}"/limits; sudo ls /proc/"$PID"/fd | wc -l
         run-on: the terminating router
-      - do: Read the terminating router's log for the underlying error.
+      - investigate: Read the terminating router's log for the underlying error.
         command: "@log ziti-router | grep 'failure while handling route update'"
         run-on: the terminating router
     samples:
@@ -470,9 +472,9 @@ diagnoses:
     summary: Dials to {dial.services} have failed since {dial.since|the start of the events}. {dial.whom}
     cause: The event stream records only this code, and not the underlying error.
     remedy:
-      - do: Look up the code and its remedy.
+      - check: Look up the code and its remedy.
         command: zlog explain {dial.cause}
-      - do: Add the logs from the controller, the terminating router and the hosting tunneler.
+      - repair: Add the logs from the controller, the terminating router and the hosting tunneler.
         command: zlog dial {dial.service} *.log
     confirm:
       - command: zlog dial {dial.service|the service} events.json

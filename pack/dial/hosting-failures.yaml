@@ -4,12 +4,14 @@ version: 1
 recipes:
   - id: recipe-see-hosts
     title: List a service's terminators
+    purpose: check
     steps:
       - do: List the service's terminators. An empty list means that it is not hosted.
         command: ziti edge list terminators 'service.name="{service|the service}" or service="{service|the service}"'
 
   - id: recipe-see-access
     title: Check an identity's access to a service
+    purpose: check
     steps:
       - do: Run the policy advisor to find any missing policies.
         command: ziti edge policy-advisor identities {client|the client identity} {service|the service}
@@ -31,16 +33,17 @@ diagnoses:
       unknown time}. Dials failed until the service was hosted again.
     cause: No other identity hosts the service, so the controller cannot create circuits.
     remedy:
-      - do: Start the tunneler, unless it was stopped on purpose.
+      - repair: Start the tunneler, unless it was stopped on purpose.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: Confirm that the service has a terminator again.
+      - confirm: Confirm that the service has a terminator again.
         command: ziti edge list terminators 'service.name="{dial.service|the service}" or service="{dial.service|the service}"'
-    after-recovery:
-      - do: Find out who or what stopped the tunneler.
+      - investigate: Find out who or what stopped the tunneler.
         command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: Host the service on a second tunneler, so that it survives a stop.
+        for: resolved
+      - prevent: Host the service on a second tunneler, so that it survives a stop.
+        for: resolved
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
@@ -67,11 +70,13 @@ diagnoses:
     labels:
       dial-service-intercepted: intercepts instead of hosting
     remedy:
-      - do: >-
+      - repair: >-
           If {dial.host|this identity} is meant to host the service, create a Bind policy. Hosting starts within
           seconds.
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: this identity will receive the service's traffic.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`'
@@ -94,16 +99,18 @@ diagnoses:
     resolved-summary: No host had a terminator for {dial.services}. {dial.changed| }
     cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
     remedy:
-      - do: If the hosting tunneler or application is not running, start it.
+      - repair: If the hosting tunneler or application is not running, start it.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: >-
+        for: stopped
+      - check: >-
           If it is running, check that its identity has Bind access and an online edge router. If it has both, the
           hosting application may need a restart.
         command: ziti edge policy-advisor services {dial.service} -q
-      - do: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
+      - repair: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
+        risky: true # REVIEW
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     confirm:
@@ -132,10 +139,10 @@ diagnoses:
       refused. {dial.changed| }
     cause: The server is down, or listens on a different address or port.
     remedy:
-      - do: >-
+      - repair: >-
           Start the server at {dial.server|the service's backend address}. If it has moved, correct the address in the
           service's host config.
-      - do: Confirm that it accepts connections.
+      - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
     confirm:
@@ -162,11 +169,11 @@ diagnoses:
       failed on the hosting side. {dial.changed| }
     cause: The overlay itself delivers the dials.
     remedy:
-      - do: Look up the name as the hosting tunneler would.
+      - check: Look up the name as the hosting tunneler would.
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: If that fails, restore the DNS record or the resolver, or correct the name in the service's host config.
-      - do: If it resolves and dials still fail, upgrade the tunneler or use the IP address in the host config.
+      - repair: If that fails, restore the DNS record or the resolver, or correct the name in the service's host config.
+      - prevent: If it resolves and dials still fail, upgrade the tunneler or use the IP address in the host config.
     confirm:
       - command: '@resolve {dial.server.host,dial.server|the server name}'
         expect: no result on the hosting side
@@ -193,10 +200,12 @@ diagnoses:
       {dial.changed| }
     cause: The server's host is down or hung, or a firewall is dropping packets.
     remedy:
-      - do: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
-        assumes: server-down
-      - do: If it is up, allow connections from {dial.host|the hosting tunneler} in the firewalls in front of it.
-      - do: Confirm that it accepts connections.
+      - repair: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
+        for: server-down
+      - repair: If it is up, allow connections from {dial.host|the hosting tunneler} in the firewalls in front of it.
+        risky: true # REVIEW
+        for: any
+      - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
     confirm:
@@ -225,10 +234,10 @@ diagnoses:
       unreachable. {dial.changed| }
     cause: The server's host is down, a route to it is missing, or a firewall rejects the connections.
     remedy:
-      - do: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
-        assumes: server-down
-      - do: If it is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the way.
-      - do: Confirm that it accepts connections.
+      - repair: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
+        for: server-down
+      - check: If it is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the way.
+      - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
     confirm:
@@ -257,10 +266,11 @@ diagnoses:
       controller. {dial.changed| }
     cause: Either the router or its control channel is down.
     remedy:
-      - do: If the router is not running, start it.
+      - repair: If the router is not running, start it.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
-      - do: If it is running, find out why it cannot connect, and restore its access to the control port.
+        for: stopped
+      - check: If it is running, find out why it cannot connect, and restore its access to the control port.
         command: '@log-last ziti-router 50'
         run-on: '{dial.egress|the terminating router}'
     confirm:
@@ -289,12 +299,12 @@ diagnoses:
       failed, because no other router had a terminator.
     cause: No other router has a terminator for the service.
     remedy:
-      - do: Start the router, unless it was stopped on purpose.
+      - repair: Start the router, unless it was stopped on purpose.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-    prevention: Host each service through at least two routers.
+      - prevent: Host each service through at least two routers.
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the terminating router is offline
@@ -322,17 +332,18 @@ diagnoses:
       time}, and could not host {dial.services} until it reconnected. {dial.changed| }
     cause: The tunneler is running, but it cannot host a service without a connection to an edge router.
     remedy:
-      - do: Check whether the router is online, and which address it advertises.
+      - check: Check whether the router is online, and which address it advertises.
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
-      - do: If it is offline, start it.
+      - repair: If it is offline, start it.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
-      - do: >-
+        for: stopped
+      - check: >-
           If it is online, test that address, and open the port if the test fails. The tunneler reconnects
           automatically.
         command: '@test-port "${ROUTER:?the advertised hostname}" "${PORT:?its port}"'
         run-on: '{dial.host|the hosting tunneler}'
-    prevention: Give the hosting identity access to at least two edge routers.
+      - prevent: Give the hosting identity access to at least two edge routers.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
@@ -362,11 +373,11 @@ diagnoses:
       The tunneler is hung or asleep, has a dead router connection, or is waiting for a backend server that does not
       respond.
     remedy:
-      - do: Check whether the hosting tunneler logs these dials.
+      - investigate: Check whether the hosting tunneler logs these dials.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
-      - do: If it does, restore the backend server that it is connecting to.
-      - do: If it does not, wake its host or restart it.
+      - repair: If it does, restore the backend server that it is connecting to.
+      - repair: If it does not, wake its host or restart it.
         run-on: '{dial.host|the hosting tunneler}'
         warning: restarting drops the connections to all services that it hosts.
     confirm:
@@ -391,13 +402,14 @@ diagnoses:
     resolved-summary: Dials to {dial.services} reached the hosting application, which rejected them. {dial.changed| }
     cause: For a tunneler, this almost always means that it cannot connect to the backend server.
     remedy:
-      - do: Read the reason in the hosting application's log.
+      - investigate: Read the reason in the hosting application's log.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
-        finds: peer-reason
-      - do: If the host cannot connect, start the backend server, or correct its address in the service's host config.
-        assumes: server-down
-      - do: If the destination is not allowed but should be, add it to the host config.
+        for: peer-error-unknown
+      - repair: >-
+          If the host cannot connect, start the backend server, or correct its address in the service's host config.
+        for: server-down
+      - repair: If the destination is not allowed but should be, add it to the host config.
         warning: every identity that can dial the service gains access to it.
     confirm:
       - command: ziti edge list terminators 'true limit none'
@@ -424,19 +436,23 @@ diagnoses:
       The hosting side rejected dials to {dial.services}, because the requested destination was not on its allow list.
       {dial.changed| }
     cause: The service's intercept config covers more than its host config permits.
+    causes:
+      - {id: allowed-port-ranges, if: {text: [allowedPortRanges, allowed port ranges]}}
     remedy:
-      - do: Find the host config of {dial.service|the service}. Add `-j` to see its allow lists.
+      - check: Find the host config of {dial.service|the service}. Add `-j` to see its allow lists.
         command: ziti edge list configs 'limit none'
-      - do: >-
+      - repair: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
           config instead.
         warning: every identity that can dial the service gains access to what you add.
-        if: {text: [allowedPortRanges, allowed port ranges]}
-      - do: >-
+        for: allowed-port-ranges
+        risky: true # REVIEW
+      - repair: >-
           Add the rejected value to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
           error says. If it should stay blocked, remove it from the intercept config instead.
         warning: every identity that can dial the service gains access to what you add.
-        if: {not-text: [allowedPortRanges, allowed port ranges]}
+        for: not allowed-port-ranges
+        risky: true # REVIEW
     confirm:
       - command: ziti edge list configs 'limit none'
         expect: 'with `-j`, `intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
@@ -463,12 +479,14 @@ diagnoses:
       router. {dial.changed| }
     cause: The controller normally deletes such a terminator after the first failed dial.
     remedy:
-      - do: If the hosting application is not running, start it.
+      - repair: If the hosting application is not running, start it.
         run-on: '{dial.host|the hosting tunneler}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - do: If the stale terminator remains, delete it by its ID.
+      - repair: If the stale terminator remains, delete it by its ID.
         warning: deleting a working terminator stops dials to its host.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: a terminator whose hosting application is not running
@@ -492,12 +510,12 @@ diagnoses:
       {dial.host|The hosting tunneler} had no API session, so it could not host {dial.services}. {dial.changed| }
     cause: Without one, it cannot host any service.
     remedy:
-      - do: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
+      - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.host|the name}"'
-      - do: >-
+      - repair: >-
           If it should have access, enable it or, if it is missing, create it again with its role attributes and
           enroll the tunneler with the new token.
-      - do: >-
+      - check: >-
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.
     confirm:
@@ -525,10 +543,10 @@ diagnoses:
       Either the host with that ID is offline, or `dialOptions.identity` in the intercept config does not match
       `listenOptions` in the host config.
     remedy:
-      - do: List the instance IDs of the service, shown in the Identity column.
+      - check: List the instance IDs of the service, shown in the Identity column.
         command: ziti edge list terminators 'service.name="{dial.service}"'
-      - do: If the host that clients need is missing, start it.
-      - do: >-
+      - repair: If the host that clients need is missing, start it.
+      - repair: >-
           Otherwise, make `dialOptions.identity` match `listenOptions.identity` or `bindUsingEdgeIdentity`, or remove
           both.
         warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
@@ -557,11 +575,11 @@ diagnoses:
     labels:
       dial-service-seen: "{by} has access"
     remedy:
-      - do: Check that the `configs` of the service include one of type `host.v1`.
+      - check: Check that the `configs` of the service include one of type `host.v1`.
         command: ziti edge list services 'name="{dial.service}"' -j
-      - do: If it has none, create one and add it to the service, together with the service's other configs.
+      - repair: If it has none, create one and add it to the service, together with the service's other configs.
         warning: an update replaces the list of configs, so clients lose any that you leave out.
-      - do: 'If it has one, check that the identity has `Bind: Y`.'
+      - check: 'If it has one, check that the identity has `Bind: Y`.'
         command: ziti edge policy-advisor services {dial.service} -q
     confirm:
       - command: ziti edge list configs 'true limit none'
@@ -589,12 +607,13 @@ diagnoses:
       dial-service-taken: "{by} loses access"
       dial-service-withdrawn: "{by} loses access"
     remedy:
-      - do: Run the policy advisor to find the missing policy.
+      - check: Run the policy advisor to find the missing policy.
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
-      - do: 'If it shows `Bind: N`, create a Bind policy for the identity.'
+      - repair: 'If it shows `Bind: N`, create a Bind policy for the identity.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
-      - do: >-
+        risky: true # REVIEW
+      - check: >-
           If it shows no common routers, list those of the identity and of the service, and add the missing router
           policy.
         command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}

@@ -18,12 +18,13 @@ diagnoses:
       {dial.changed| }
     cause: No link connects the two, directly or through an online router that allows traversal.
     remedy:
-      - do: Check that one of the two routers advertises a link listener, in the Listeners column.
+      - check: Check that one of the two routers advertises a link listener, in the Listeners column.
         command: ziti fabric list routers 'true limit none'
-      - do: >-
+      - repair: >-
           If one does, open that port to the other router in the firewalls or VPN, advertise a correct name from its
           SANs, or add missing `link.dialers`.
-      - do: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
+        risky: true # REVIEW
+      - repair: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
         warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
     confirm:
       - command: ziti fabric list links 'true limit none'
@@ -55,11 +56,12 @@ diagnoses:
       {dial.changed| }
     cause: Its control channel is down, or the controller is not responding.
     remedy:
-      - do: Test connectivity to the controller's control port.
+      - check: Test connectivity to the controller's control port.
         command: '@test-port "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"'
         run-on: '{dial.router|the initiating router}'
-      - do: If the test fails, start the controller or open that port in the firewall.
-      - do: If the port is reachable and the router does not reconnect, restart it.
+      - repair: If the test fails, start the controller or open that port in the firewall.
+        risky: true # REVIEW
+      - repair: If the port is reachable and the router does not reconnect, restart it.
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: the restart drops connections through this router.
@@ -86,10 +88,10 @@ diagnoses:
       A router did not confirm its route in time, or no longer had the link that the route used. {dial.changed| }
     cause: A late confirmation points to an overloaded router or a slow control channel.
     remedy:
-      - do: Check that the routers on the path are online and linked.
+      - check: Check that the routers on the path are online and linked.
         command: ziti fabric list routers 'true limit none'; ziti fabric list links 'true limit none'
-      - do: Restore any router or link that is down.
-      - do: If all are up, check the load of each router on the path, and restart any that is hung.
+      - repair: Restore any router or link that is down.
+      - repair: If all are up, check the load of each router on the path, and restart any that is hung.
         warning: restarting drops all connections through that router.
     confirm:
       - command: ziti fabric list routers 'true limit none'
@@ -117,7 +119,7 @@ diagnoses:
     remedy:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - do: >-
+      - repair: >-
           If a manually created terminator has a mistyped binding or an address that is not `PROTOCOL:HOST:PORT`,
           replace it. Otherwise, correct the setting in the router's config that the error names.
     confirm:
@@ -148,11 +150,12 @@ diagnoses:
       After a fast router reconnect, cleanup of the old control channel removed the router's links
       (openziti/ziti#4196, #4198).
     remedy:
-      - do: Restart the router so that it reports its links again.
+      - repair: Restart the router so that it reports its links again.
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: this drops connections through the router.
-      - do: Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
+      - prevent: >-
+          Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
         versions: '<2.1'
     confirm:
       - command: ziti fabric list links 'true limit none'
@@ -180,10 +183,10 @@ diagnoses:
       {link.since}, which points to packet loss or a firewall timeout on the path. {link.cut| }
     cause: Each drop reroutes or breaks its circuits. Likely causes are packet loss or a firewall timeout on the path.
     remedy:
-      - do: Measure packet loss between the routers for several minutes.
+      - check: Measure packet loss between the routers for several minutes.
         command: mtr --report -c 300 "${PEER:?the hostname of the other router}"
         run-on: '{link.from|one of the routers}'
-      - do: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
+      - check: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: the link is currently up
@@ -211,13 +214,15 @@ diagnoses:
       {link.cut| }
     cause: Circuits between the two routers need a path through a third.
     remedy:
-      - do: Test the peer's link port.
+      - check: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
         run-on: '{link.from|the dialing router}'
-      - do: If the connection is refused, start the router on {link.to|the other host}.
-      - do: >-
+      - repair: If the connection is refused, start the router on {link.to|the other host}.
+      - repair: >-
           If it times out, open the port in the firewalls or VPN on the path. The link recovers within five minutes,
           or an hour if the peer is marked unhealthy.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers
@@ -254,8 +259,8 @@ diagnoses:
       {link.cut| }
     cause: One of the routers, or the network between them, was unavailable.
     remedy:
-      - do: Match any reports of dropped connections to this window.
-      - do: Check the link port and the certificate of the router that accepts the link.
+      - repair: Match any reports of dropped connections to this window.
+      - check: Check the link port and the certificate of the router that accepts the link.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: the link is up

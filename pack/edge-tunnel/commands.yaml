@@ -14,7 +14,7 @@ signatures:
       error: msg
     meaning: 'The tunneler is running, and replied with an error: {error|see the evidence}.'
     steps:
-      - do: Read the tunneler's log from that time, which may have the reason.
+      - investigate: Read the tunneler's log from that time, which may have the reason.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the tunneler's host
     samples:
@@ -35,7 +35,7 @@ signatures:
       - cause: The identity failed to load.
         check: read the tunneler's log from its startup.
     steps:
-      - do: List the identities, and repeat the command with the `Identifier` of one of them.
+      - check: List the identities, and repeat the command with the `Identifier` of one of them.
         command: '@tunneler tunnel_status'
         run-on: the tunneler's host
     samples:
@@ -57,10 +57,10 @@ signatures:
       - cause: The identity does not authenticate with an external JWT signer.
         check: '`ziti-edge-tunnel tunnel_status` lists no `ExtAuthProviders` for it.'
     steps:
-      - do: Find the provider's name under the identity's `ExtAuthProviders`.
+      - check: Find the provider's name under the identity's `ExtAuthProviders`.
         command: '@tunneler tunnel_status'
         run-on: the tunneler's host
-      - do: Log in with that provider.
+      - repair: Log in with that provider.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the tunneler's host
     samples:

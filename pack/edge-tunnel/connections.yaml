@@ -28,16 +28,17 @@ signatures:
           `ziti-edge-tunnel`.
         check: see the router versions in `ziti edge list edge-routers -j`.
         if: {text: [crypto method mismatch]}
+      - {id: no-peer-key, if: {text: [no peer key, did not receive peer key]}}
     steps:
-      - do: If the encryption setting has just changed, restart the hosting tunneler, then the client if needed.
+      - repair: If the encryption setting has just changed, restart the hosting tunneler, then the client if needed.
         command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
-      - do: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
+      - repair: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
         warning: restarting a router drops the connections through it.
         versions: '>=2.1.0-pre1 <=2.1.0-pre2'
-        if: {not-text: [no peer key, did not receive peer key]}
-      - do: If the error persists, run the same version and encryption method on both ends.
+        for: not no-peer-key
+      - repair: If the error persists, run the same version and encryption method on both ends.
         warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
     see-also: >-
       The peer logs the same marker. Related bugs: openziti/ziti-sdk-c#644 (2024) caused `crypto error` until the
@@ -87,19 +88,20 @@ signatures:
     retried: {subject: [service]}
     meaning: A local cryptographic operation failed, so the connection was closed or the process aborted.
     causes:
-      - cause: The host is out of memory.
+      - id: allocate
+        cause: The host is out of memory.
         if: {text: [allocate]}
       - cause: The SDK hit a bug, or this build or operating system does not support the encryption method.
         if: {not-text: [allocate, invalid peer]}
       - cause: The peer sent an invalid public key.
         if: {text: [invalid peer, peer pub, derive session keys]}
     steps:
-      - do: Free memory on the host, and start the process if it has exited.
-        if: {text: [allocate]}
-      - do: Run the same version and encryption method on both ends.
-        if: {not-text: [allocate]}
-      - do: If the error persists, report it at github.com/openziti/ziti-sdk-c with the operating system's version.
-        if: {not-text: [allocate]}
+      - repair: Free memory on the host, and start the process if it has exited.
+        for: allocate
+      - repair: Run the same version and encryption method on both ends.
+        for: not allocate
+      - prevent: If the error persists, report it at github.com/openziti/ziti-sdk-c with the operating system's version.
+        for: not allocate
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-sdk:e2ee_aes_gcm_wincrypto.c:181 derive_session_keys() BCryptSecretAgreement failed: 0xc000000d'
@@ -118,8 +120,9 @@ signatures:
     capture: [ctx, connId, marker, service]
     meaning: Data on an established connection could not be decrypted, as happens if some is lost, duplicated or modified.
     steps:
-      - do: Reconnect. No config change is needed.
-      - do: If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.
+      - repair: Reconnect. No config change is needed.
+      - prevent: >-
+          If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.
     see-also: The peer logs the same marker, and routers log the circuit under `connId`.
 
   - id: connection-leftovers
@@ -174,9 +177,9 @@ signatures:
       - cause: The edge router is hung. A busy client does not notice that.
         check: read the router's log, and that of an idle client.
     steps:
-      - do: Check that the client's edge routers are online.
+      - check: Check that the client's edge routers are online.
         command: ziti edge list edge-routers 'true limit none'
-      - do: If they are, read the router's log for that time.
+      - check: If they are, read the router's log for that time.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
     samples:
@@ -204,8 +207,8 @@ signatures:
       - cause: The service uses UDP, and nothing listens on the server's port.
         if: {text: [err = -111]}
     steps:
-      - do: Find the service in the `incoming connection` line just before each failure.
-      - do: Read the log of that service's backend server.
+      - investigate: Find the service in the `incoming connection` line just before each failure.
+      - investigate: Read the log of that service's backend server.
     samples:
       match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] closing']
@@ -226,8 +229,9 @@ signatures:
       The server's host answered with ICMP port unreachable. The line does not name the service, and the client logs
       nothing.
     steps:
-      - do: Find the service and the server's address in the `incoming connection` line just before each failure.
-      - do: Check that the server listens on that UDP port, and start it if not.
+      - investigate: >-
+          Find the service and the server's address in the `incoming connection` line just before each failure.
+      - check: Check that the server listens on that UDP port, and start it if not.
         command: sudo ss -lunp
         run-on: the backend server
     samples:
@@ -293,13 +297,13 @@ signatures:
         check: run `ziti-edge-tunnel ip_dump`.
       - cause: Legitimate traffic exceeds the limit, which is 512 TCP and 512 UDP connections in official builds.
     steps:
-      - do: Find the service with the most open connections.
+      - check: Find the service with the most open connections.
         command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
         versions: '>=1.1.4'
-      - do: Stop the application that is holding them open, once you know what depends on it.
+      - repair: Stop the application that is holding them open, once you know what depends on it.
         run-on: the tunneler's host
-      - do: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
+      - repair: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
     see-also: Applications see only a connection timeout.
 
   - id: tunneler-buffers-exhausted
@@ -325,10 +329,10 @@ signatures:
         check: run `ziti-edge-tunnel ip_dump`.
         if: {text: [sndqueuelen limit reached]}
     steps:
-      - do: Search the log for `write delay`, which indicates a slow path to the edge router.
+      - investigate: Search the log for `write delay`, which indicates a slow path to the edge router.
         command: "@log ziti-edge-tunnel | @search 'write delay'"
         run-on: the tunneler's host (Linux package)
-      - do: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
+      - repair: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 
   - id: host-connection-trouble
     title: Hosted service connection failed at the hosting tunneler
@@ -370,14 +374,15 @@ signatures:
         check: read the server's log for the same time.
       - cause: The host is out of file descriptors or memory.
         check: compare `/proc/PID/limits` with `ls /proc/PID/fd | wc -l`, and run `free -m`.
+      - {id: too-many-open, if: {text: [too many open files]}}
     steps:
-      - do: Raise the tunneler's open file limit, which is `LimitNOFILE` in a systemd unit.
-        if: {text: [too many open files]}
-      - do: Test the connection to the backend server.
+      - prevent: Raise the tunneler's open file limit, which is `LimitNOFILE` in a systemd unit.
+        for: too-many-open
+      - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
-        stage: connect
-      - do: If the server is reachable and the errors persist, read its log for the same time.
+        for: connect-fails
+      - check: If the server is reachable and the errors persist, read its log for the same time.
 
   - id: host-dial-data-invalid
     title: Hosting tunneler cannot parse a dial's app data
@@ -394,7 +399,7 @@ signatures:
       - cause: An SDK application sets its own app data when it dials a service that a tunneler hosts.
         check: the message shows the client's identity and the data.
     steps:
-      - do: Change the dialing application to send no app data, or a JSON object with keys such as `dst_port`.
+      - repair: Change the dialing application to send no app data, or a JSON object with keys such as `dst_port`.
     samples:
       match:
         - '(7)[       12.000]   ERROR tunnel-cbs:ziti_hosting.c:700 on_hosted_client_connect() hosted_service[billing] client[anna]: failed to parse app_data_json ''hello'''
@@ -433,11 +438,12 @@ signatures:
       - cause: The service's `intercept.v1` config is missing or has a different address, port or protocol.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: 'Check that the identity has access to the service (`Dial: Y`).'
+      - check: 'Check that the identity has access to the service (`Dial: Y`).'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Check that the service's intercept config covers the dialed address.
+      - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+      - repair: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
         warning: >-
           a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
           narrows it and revokes access for others. Create another policy instead.
+        risky: true # REVIEW

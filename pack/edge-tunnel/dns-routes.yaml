@@ -25,36 +25,44 @@ signatures:
       - cause: The Wintun installation on Windows is incomplete or conflicts with another VPN client.
         if: {platform: windows}
         confirmed-by: [Failed to load wintun.dll, Failed to create adapter]
+      - {id: wintun, if: {text: [wintun, Failed to create adapter]}}
+      - {id: utun-device, if: {text: [utun device]}}
+      - {id: failed-open-tun, if: {text: [failed to open tun device, utun device, wintun, adapter]}}
+      - {id: failed-open-tun-device, confirmed-by: [failed to open tun device]}
     steps:
-      - do: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
+      - repair: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
         run-on: the client
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
-        if: {text: [wintun, Failed to create adapter]}
-      - do: Start the tunneler with `sudo`.
+        for: wintun
+      - repair: Start the tunneler with `sudo`.
         run-on: the client
-        if: {text: [utun device]}
-      - do: If /dev/net/tun is missing, load the `tun` kernel module.
+        for: utun-device
+      - repair: If /dev/net/tun is missing, load the `tun` kernel module.
         command: sudo modprobe tun
         run-on: the host
-        if: {not-text: [failed to open tun device, utun device, wintun, adapter], platform: linux}
-      - do: >-
+        if: {platform: linux}
+        for: not failed-open-tun
+      - repair: >-
           Outside a container, run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
         command: '@start ziti-edge-tunnel'
         run-on: the client
         if: {platform: package}
-        confirmed-by: [failed to open tun device]
-      - do: >-
+        for: failed-open-tun-device
+        risky: true # REVIEW
+      - repair: >-
           In Docker, recreate the container with `--device /dev/net/tun --cap-add NET_ADMIN` (`devices` and `cap_add`
           in Compose).
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
         if: {platform: docker}
-        confirmed-by: [failed to open tun device]
-      - do: In Kubernetes, mount /dev/net/tun and add `NET_ADMIN` to the container's `securityContext`.
+        for: failed-open-tun-device
+        risky: true # REVIEW
+      - repair: In Kubernetes, mount /dev/net/tun and add `NET_ADMIN` to the container's `securityContext`.
         if: {platform: kubernetes}
-        confirmed-by: [failed to open tun device]
-      - do: If you only host services, use `run-host`, which needs no TUN device or privileges.
-        always: true
+        for: failed-open-tun-device
+        risky: true # REVIEW
+      - repair: If you only host services, use `run-host`, which needs no TUN device or privileges.
+        for: any
 
   - id: tunneler-dns-refused-by-system
     title: Tunneler cannot register its nameserver with systemd-resolved
@@ -77,7 +85,8 @@ signatures:
     meaning: Intercepted hostnames do not resolve on this host.
     resolved-meaning: Intercepted hostnames did not resolve on this host.
     causes:
-      - cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
+      - id: interactive-authentication-required-2
+        cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
         check: run `ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d`.
         confirmed-by: [interactive authentication required, access denied]
       - cause: systemd before 243 allows only root to change these settings, whatever the polkit rules say.
@@ -86,33 +95,37 @@ signatures:
       - cause: systemd-resolved is not running, or the tunneler cannot reach the system D-Bus.
         check: run `resolvectl status`.
         if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
+      - {id: access-not-permitted, if: {text: [Access to … not permitted]}}
+      - id: interactive-authentication-required
+        if: {text: [interactive authentication required, access denied, Access to … not permitted]}
     steps:
-      - do: Run the service as root by adding `User=root` under `[Service]`.
+      - repair: Run the service as root by adding `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
-        if: {text: [Access to … not permitted]}
-      - do: Check that systemd-resolved responds, and that systemd is 243 or later.
+        for: access-not-permitted
+        risky: true # REVIEW
+      - check: Check that systemd-resolved responds, and that systemd is 243 or later.
         command: resolvectl status; systemctl --version
         run-on: the client (Linux package)
-        if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
-      - do: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
+        for: not interactive-authentication-required
+      - repair: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
         command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
         run-on: the client (Linux package)
-        confirmed-by: [interactive authentication required, access denied]
-      - do: With a newer polkit, install the JavaScript rule.
+        for: interactive-authentication-required-2
+      - repair: With a newer polkit, install the JavaScript rule.
         command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
         run-on: the client (Linux package)
-        confirmed-by: [interactive authentication required, access denied]
-      - do: If systemd is older than 243, add `User=root` under `[Service]`.
+        for: interactive-authentication-required-2
+      - repair: If systemd is older than 243, add `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
-        always: true
+        for: any
     see-also: >-
       `resolvectl status` shows no DNS server on the TUN interface. See openziti/ziti-tunnel-sdk-c#752 for
       distributions where the rule fails.
@@ -146,15 +159,15 @@ signatures:
       - cause: The tunneler cannot reach the system D-Bus.
         check: run `ls -l /var/run/dbus/system_bus_socket`.
     steps:
-      - do: Check that systemd-resolved is running.
+      - check: Check that systemd-resolved is running.
         command: systemctl status systemd-resolved
         run-on: the client
-      - do: If it is stopped, enable it. The tunneler service then starts automatically.
+      - repair: If it is stopped, enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
         run-on: the client
-      - do: If it is running, install and start D-Bus, or give the tunneler access to the system bus socket.
+      - repair: If it is running, install and start D-Bus, or give the tunneler access to the system bus socket.
         run-on: the client
-      - do: If you only host services, use `run-host`, which does not configure DNS.
+      - repair: If you only host services, use `run-host`, which does not configure DNS.
         run-on: the client
 
   - id: tunneler-dns-not-set
@@ -188,22 +201,26 @@ signatures:
       - cause: Reading or writing the file failed, for example because the disk is full.
         check: run `df -h /etc`.
         if: {text: [EOF received, Backup location]}
+      - {id: backup-location, if: {text: [Backup location, while restoring file]}}
     steps:
-      - do: If the failed write damaged /etc/resolv.conf, restore it from /etc/resolv.conf.bkp.
+      - repair: If the failed write damaged /etc/resolv.conf, restore it from /etc/resolv.conf.bkp.
         warning: >-
           the tunneler never refreshes that backup, so check its nameservers first; stale ones break DNS on the host.
-        if: {text: [Backup location, while restoring file]}
-      - do: Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
+        for: backup-location
+      - repair: >-
+          Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf
         run-on: the client
         warning: >-
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
-      - do: >-
+      - repair: >-
           To have DNS configured automatically instead, make systemd-resolved the host's resolver or run the tunneler
           as root, and restart it.
         run-on: the client
         warning: running as root gives the tunneler full privileges on the host.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
@@ -221,8 +238,8 @@ signatures:
       The address is not an IPv4 address, so it was not registered with systemd-resolved. Intercepted hostnames do not
       resolve on this host.
     steps:
-      - do: Correct the `--dns-ip-range` option, from which the address is derived.
-      - do: Restart the tunneler.
+      - repair: Correct the `--dns-ip-range` option, from which the address is derived.
+      - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
@@ -276,15 +293,15 @@ signatures:
       - cause: The range in `--dns-ip-range` or `ZITI_DNS_IP_RANGE` is too small.
       - cause: Clients are querying a very large number of names in a wildcard domain.
     steps:
-      - do: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
+      - check: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
         command: grep ZITI_DNS_IP_RANGE /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
-      - do: Set RANGE to a larger, unused range, and put it in the env file or in `--dns-ip-range`.
+      - repair: Set RANGE to a larger, unused range, and put it in the env file or in `--dns-ip-range`.
         command: sudo sed -i "s|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=${RANGE:?}|" /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
         warning: >-
           an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use the default range.
-      - do: Restart the tunneler. Intercepted names get new addresses, so also restart applications that cache them.
+      - repair: Restart the tunneler. Intercepted names get new addresses, so also restart applications that cache them.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
@@ -308,10 +325,10 @@ signatures:
       - cause: The host is offline.
       - cause: The `--dns-upstream` address is wrong or belongs to a different network.
     steps:
-      - do: Check that the host has a network route.
+      - check: Check that the host has a network route.
         command: '@show-routes'
         run-on: the client
-      - do: If `--dns-upstream` is set, correct or remove it, then restart the tunneler.
+      - repair: If `--dns-upstream` is set, correct or remove it, then restart the tunneler.
         run-on: the client
 
   - id: tunneler-dns-upstream-invalid
@@ -333,9 +350,9 @@ signatures:
       - cause: The port is out of range.
         if: {text: [server port]}
     steps:
-      - do: Set `--dns-upstream` to an IPv4 address, without a port.
+      - repair: Set `--dns-upstream` to an IPv4 address, without a port.
         run-on: the client
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
@@ -380,10 +397,10 @@ signatures:
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.
       - cause: The hosting application does not support proxied DNS queries.
     steps:
-      - do: If the domain's MX, SRV and TXT records are not needed, ignore this message.
-      - do: If they are needed, check that the domain's service has a terminator.
+      - repair: If the domain's MX, SRV and TXT records are not needed, ignore this message.
+      - check: If they are needed, check that the domain's service has a terminator.
         command: ziti edge list terminators 'service.name="{.service}"'
-      - do: If it has none, start the hosting tunneler.
+      - repair: If it has none, start the hosting tunneler.
 
   - id: tunneler-routes-failed
     title: Tunneler failed to update a route
@@ -428,7 +445,8 @@ signatures:
       unreachable. If `cmd{…}` shows `resolvectl`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.
     causes:
       - cause: The host was offline.
-      - cause: The address is not IPv4, and the Windows tunneler can parse only IPv4 routes.
+      - id: route-spec
+        cause: The address is not IPv4, and the Windows tunneler can parse only IPv4 routes.
         if: {text: [route spec]}
       - cause: Another VPN client controls the routes.
         check: run `ip route`, or `route print` on Windows.
@@ -440,13 +458,15 @@ signatures:
       - cause: The `ip` command failed for another reason.
         check: read its output just before this message, such as `Invalid prefix for given prefix length`.
     steps:
-      - do: If the address is in a service's intercept config, add an IPv4 address or a hostname for Windows clients.
-        if: {text: [route spec]}
-      - do: If all services work, ignore this message.
-      - do: If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
+      - repair: >-
+          If the address is in a service's intercept config, add an IPv4 address or a hostname for Windows clients.
+        for: route-spec
+      - repair: If all services work, ignore this message.
+      - check: >-
+          If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
         command: ip route get {.address}
         run-on: the client
-      - do: If another VPN client owns the route, stop that client and retry.
+      - repair: If another VPN client owns the route, stop that client and retry.
         run-on: the client
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
 
@@ -465,9 +485,9 @@ signatures:
       - cause: /tmp is full, missing or read-only.
         check: run `df -h /tmp; ls -ld /tmp` where the tunneler runs.
     steps:
-      - do: Make /tmp writable and free space in it. In a read-only container, mount a tmpfs there.
+      - repair: Make /tmp writable and free space in it. In a read-only container, mount a tmpfs there.
         run-on: the client
-      - do: Restart the tunneler to add the missing routes.
+      - repair: Restart the tunneler to add the missing routes.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
@@ -489,18 +509,19 @@ signatures:
       - {times: 5, in: 1h}
     meaning: The length in the IP header exceeds the data received, so these packets never reach their service.
     causes:
-      - cause: The two lengths are byte-swapped, so the binary was built for the wrong endianness.
+      - id: len-15360-len
+        cause: The two lengths are byte-swapped, so the binary was built for the wrong endianness.
         check: run `printf '%04x %04x\n' LEN1 LEN2`.
         confirmed-by: [len 15360…len 60, len 13312…len 52, len 16384…len 64, len 10240…len 40]
       - cause: An individual packet was truncated.
         check: other packets get through.
     steps:
-      - do: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
+      - check: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
         command: printf '%04x %04x\n' {len1} {len2}
-      - do: >-
+      - repair: >-
           Install or build a tunneler for this CPU's byte order, which `lscpu` shows. In ziti-edge-tunnel 0.20.7 and
           later, the build detects it from the compiler.
-        confirmed-by: [len 15360…len 60, len 13312…len 52, len 16384…len 64, len 10240…len 40]
+        for: len-15360-len
     see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective
@@ -528,7 +549,7 @@ signatures:
       - 'failed to run event loop%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: The tunneler lost access to its network device or event loop, so interception or its DNS setup has stopped.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops connections through the tunneler.

@@ -25,21 +25,23 @@ signatures:
         if: {text: [not available, not authorized to Bind]}
       - cause: The tunneler had just lost its API session.
         if: {text: [not authorized, invalid state], not-text: [to Bind]}
-      - cause: The identity is disabled in the tunneler.
+      - id: ziti-context-disabled
+        cause: The identity is disabled in the tunneler.
         check: run `ziti-edge-tunnel tunnel_status`.
         if: {text: [ziti context is disabled]}
     steps:
-      - do: Check that the identity has Bind access to the service.
+      - check: Check that the identity has Bind access to the service.
         command: ziti edge policy-advisor services {service} -q
-      - do: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
+      - repair: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.identity|the name of the hosting identity}' --service-roles '@{service}'
         warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.
-      - do: Re-enable the identity.
+        risky: true # REVIEW
+      - repair: Re-enable the identity.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the hosting tunneler's host (with sudo on Linux)
-        if: {text: [ziti context is disabled]}
+        for: ziti-context-disabled
     see-also: >-
       Clients see `service … has no terminators`. Despite its wording, `incoming connection failed` means that hosting
       has stopped for all clients.
@@ -66,21 +68,23 @@ signatures:
       - cause: Bind access was revoked, or the API session ended.
         check: run `ziti edge policy-advisor services SERVICE -q`.
         if: {text: [NOT_FOUND, UNAUTHORIZED]}
-      - cause: The identity and service have no online edge router in common.
+      - id: no-edge-routers
+        cause: The identity and service have no online edge router in common.
         check: run `ziti edge policy-advisor services SERVICE -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
-      - cause: The controller is not responding.
+      - id: controller-unavailable
+        cause: The controller is not responding.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: Start an edge router that the identity and the service are both allowed to use, or allow them one.
-        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
-      - do: Start the controller, or restore this host's connection to it.
-        if: {text: [CONTROLLER_UNAVAILABLE]}
-      - do: Check whether the automatic retry has created a terminator.
+      - repair: Start an edge router that the identity and the service are both allowed to use, or allow them one.
+        for: no-edge-routers
+      - repair: Start the controller, or restore this host's connection to it.
+        for: controller-unavailable
+      - check: Check whether the automatic retry has created a terminator.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: If it has none, check the identity's Bind access and online routers.
+      - check: If it has none, check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service} -q
-      - do: >-
+      - repair: >-
           If the log also shows `unable to host service`, fix the missing access. Hosting resumes only when the
           service list changes.
 
@@ -107,14 +111,14 @@ signatures:
         if: {text: [invalid session, no policies provide access]}
       - cause: The router connection dropped, which also logs `disconnected from edge router`.
     steps:
-      - do: Check that the service has terminators on other routers.
+      - check: Check that the service has terminators on other routers.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: Wait 30 seconds for the automatic retry.
-        assumes: just-began
-      - do: If one router keeps rejecting the bind, check its connection to the controllers.
+      - repair: Wait 30 seconds for the automatic retry.
+        for: just-began
+      - check: If one router keeps rejecting the bind, check its connection to the controllers.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
-      - do: If every router rejects it, check that the identity still has Bind access.
+      - check: If every router rejects it, check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service} -q
     see-also: >-
       Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
@@ -144,42 +148,43 @@ signatures:
     meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server} fails.
     resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
     causes:
-      - cause: The server was probably not listening when those dials failed.
+      - id: connection-refused
+        cause: The server was probably not listening when those dials failed.
         check: run `ss -ltn` on the server.
-        if: {text: [connection refused]}
-        stage: connect
-      - cause: The server's host did not respond, which points to a firewall or a host that is down.
-        if: {text: [connection timed out, no route to host, host is unreachable]}
-        stage: connect
-      - cause: The server's hostname did not resolve on the tunneler's host.
+        if: {text: [connection refused], state: connect-fails}
+      - id: connection-timed-out
+        cause: The server's host did not respond, which points to a firewall or a host that is down.
+        if: {text: [connection timed out, no route to host, host is unreachable], state: connect-fails}
+      - id: unknown-node-or
+        cause: The server's hostname did not resolve on the tunneler's host.
         check: run `getent hosts NAME`.
-        if: {text: [unknown node or service]}
-        stage: dns
+        if: {text: [unknown node or service], state: dns-fails}
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
         check: run `ziti edge list service configs SERVICE -j`.
         after: [write-service-config, dial-config-changed]
+      - {id: unknown-node-or-service, if: {text: [unknown node or service]}}
+      - id: connection-refused-2
+        if: {text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}
     steps:
-      - do: Find out why the server is not listening, and start it.
+      - repair: Find out why the server is not listening, and start it.
         run-on: '{server.host|the server''s host}'
-        if: {text: [connection refused]}
-      - do: Start the server's host, or allow the port through the firewalls between it and the tunneler.
-        assumes: server-down
-        if: {text: [connection timed out, no route to host, host is unreachable]}
-      - do: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
-        if: {text: [unknown node or service]}
-      - do: Test the connection to the backend server.
+        for: connection-refused
+      - repair: Start the server's host, or allow the port through the firewalls between it and the tunneler.
+        for: [connection-timed-out, server-down]
+        risky: true # REVIEW
+      - repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
+        for: unknown-node-or
+      - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the affected host
-        stage: connect
-        if: {not-text: [unknown node or service]}
-      - do: If that fails, start the server or open the firewall.
-        assumes: server-down
-        if:
-          not-text: [connection refused, connection timed out, no route to host, host is unreachable,
-            unknown node or service]
-      - do: If the server has a different address or port, correct the host config, which all hosting tunnelers share.
+        for: [not unknown-node-or-service, connect-fails]
+      - repair: If that fails, start the server or open the firewall.
+        for: [not connection-refused-2, server-down]
+        risky: true # REVIEW
+      - repair: >-
+          If the server has a different address or port, correct the host config, which all hosting tunnelers share.
         command: ziti edge list service configs {service} -j
-        assumes: server-down
+        for: server-down
     see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
       dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.
@@ -201,18 +206,19 @@ signatures:
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.
         check: run `getent hosts NAME`.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The host's DNS server is not responding.
-        stage: dns
+        if: {state: dns-fails}
       - cause: >-
           The host config uses `forwardAddress`, so the name that the client dialed must also resolve on the hosting
           side.
     steps:
-      - do: Resolve the server's hostname.
+      - repair: Resolve the server's hostname.
         command: '@resolve {.name}'
         run-on: the hosting tunneler's host
-        stage: dns
-      - do: Add a DNS record for the name, or use an IP address in the host config, which all hosting tunnelers share.
+        for: dns-fails
+      - repair: >-
+          Add a DNS record for the name, or use an IP address in the host config, which all hosting tunnelers share.
     see-also: The client sees `rejected by application`.
 
   - id: host-address-not-allowed
@@ -233,20 +239,22 @@ signatures:
     causes:
       - cause: The intercept config covers more than the host config allows.
         check: run `ziti edge list service configs SERVICE -j`.
-      - cause: >-
+      - id: client-didnt-send
+        cause: >-
           The host config forwards the client's destination, but an SDK application or old tunneler did not send one.
         if: {text: [client didn't send …]}
       - cause: One config uses a hostname and the other an IP address.
     steps:
-      - do: Compare the intercept and host configs.
+      - check: Compare the intercept and host configs.
         command: ziti edge list service configs {service} -j
-      - do: >-
+      - repair: >-
           Narrow the intercept config, or widen `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
           `allowedSourceAddresses`.
         warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
-        if: {not-text: [client didn't send …]}
-      - do: Have the application send its destination as app data, or give it a service with a fixed destination.
-        if: {text: [client didn't send …]}
+        for: not client-didnt-send
+        risky: true # REVIEW
+      - repair: Have the application send its destination as app data, or give it a service with a fixed destination.
+        for: client-didnt-send
     see-also: The client sees `rejected by application`.
 
   - id: host-source-address-failed
@@ -269,22 +277,24 @@ signatures:
       - cause: The address is not assigned to any local interface.
         check: run `ip addr`.
         confirmed-by: [EADDRNOTAVAIL, address not available]
-      - cause: Another connection is using the same source address and port.
+      - id: eaddrinuse
+        cause: Another connection is using the same source address and port.
         if: {text: [EADDRINUSE, address already in use]}
-      - cause: The requested source address is not a valid IP address and port.
+      - id: getaddrinfo
+        cause: The requested source address is not a valid IP address and port.
         if: {text: [getaddrinfo]}
     steps:
-      - do: Remove the fixed port from `sourceIp` in the intercept config.
-        if: {text: [EADDRINUSE, address already in use]}
-      - do: Set `sourceIp` in the intercept config to an IP address, with an optional port.
-        if: {text: [getaddrinfo]}
-      - do: Look up `sourceIp` in the service's intercept config.
+      - repair: Remove the fixed port from `sourceIp` in the intercept config.
+        for: eaddrinuse
+      - repair: Set `sourceIp` in the intercept config to an IP address, with an optional port.
+        for: getaddrinfo
+      - check: Look up `sourceIp` in the service's intercept config.
         command: ziti edge list service configs {service} -j
-      - do: Add that address to the hosting tunneler's loopback interface, or remove `sourceIp` from the config.
+      - repair: Add that address to the hosting tunneler's loopback interface, or remove `sourceIp` from the config.
         warning: >-
           this host can no longer reach a real machine that has that address. Removing `sourceIp` locks clients out if
           the server accepts only that source address.
-        if: {not-text: [getaddrinfo, EADDRINUSE, address already in use]}
+        for: not eaddrinuse or getaddrinfo
     see-also: The client sees `rejected by application`.
 
   - id: host-config-invalid
@@ -321,19 +331,20 @@ signatures:
         confirmed-by: [cannot use hostname]
       - cause: A proxy is configured for a UDP service.
         if: {text: [cannot use proxy for udp]}
+      - {id: forward-port, if: {text: [forwardPort]}}
     steps:
-      - do: Review the service's configs.
+      - check: Review the service's configs.
         command: ziti edge list service configs {service} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > new.json
-      - do: Correct the file and apply it. The tunneler picks up the change automatically.
+      - repair: Correct the file and apply it. The tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f new.json
         warning: the file replaces the whole config for every service that uses it, so save the old one first.
-      - do: Restart the tunneler after correcting `forwardPort`.
+      - repair: Restart the tunneler after correcting `forwardPort`.
         command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
-        if: {text: [forwardPort]}
+        for: forward-port
 
   - id: intercept-dial-option-invalid
     title: Service's intercept config has an invalid dial option
@@ -346,9 +357,9 @@ signatures:
       - dial_options.identity has non-string type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     meaning: The tunneler ignores the option, so it dials with the default timeout or without a terminator identity.
     steps:
-      - do: Find `dialOptions` in the service's intercept config.
+      - check: Find `dialOptions` in the service's intercept config.
         command: ziti edge list service configs {.service} -j
-      - do: Set the identity to a string, or the timeout to a number.
+      - repair: Set the identity to a string, or the timeout to a number.
     samples:
       match:
         - '(7)[       12.000]    WARN tunnel-cbs:ziti_tunnel_cbs.c:297 dial_opts_from_model_map() dial_options.identity has non-string type 2'

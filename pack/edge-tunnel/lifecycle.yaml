@@ -76,14 +76,14 @@ signatures:
         check: run `ziti edge list services 'name="SERVICE"'`.
       - cause: The identity was disabled or the tunneler is stopping, if all services disappear together.
     steps:
-      - do: If the identity should have access, run the policy advisor.
+      - repair: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: >-
+      - repair: >-
           If it lacks Dial or Bind, restore the service policy or the role attribute that granted it. Include the
           other roles or attributes, because an update replaces the list.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-      - do: If the advisor does not find the service, check that it still exists.
+      - check: If the advisor does not find the service, check that it still exists.
         command: ziti edge list services 'name="{service}"'
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'
 
@@ -128,7 +128,7 @@ signatures:
     harmless-note: This is expected when an administrator edits the config.
     meaning: The line has the new config, which decides the addresses and ports that the tunneler connects to.
     steps:
-      - do: Compare the config in that line with the intended one, and correct it or undo the edit.
+      - repair: Compare the config in that line with the intended one, and correct it or undo the edit.
     samples:
       match:
         - '(77)[      900.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:483 new_ziti_host() changing host for service[billing] with host.v1 = {"address":"10.1.1.5","port":5432,"protocol":"tcp"}'
@@ -238,7 +238,7 @@ signatures:
       - 'failed to create config dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: If this is the identity directory, the tunneler runs without the identities in it.
     steps:
-      - do: Create the directory or give the tunneler's user access to it, then restart the tunneler.
+      - repair: Create the directory or give the tunneler's user access to it, then restart the tunneler.
         run-on: the client
     samples:
       match:
@@ -272,11 +272,11 @@ diagnoses:
       identity, a tunneler cannot dial or host services.
     cause: The file is probably unreadable, truncated or not valid JSON.
     remedy:
-      - do: Check that the identity file is complete, and that the tunneler's user can read it.
+      - check: Check that the identity file is complete, and that the tunneler's user can read it.
         command: sudo ls -l {wait.file|the identity file}
         run-on: '{node}'
-      - do: If it is damaged, restore it from a backup, or enroll the identity again.
-      - do: Restart the tunneler.
+      - repair: If it is damaged, restore it from a backup, or enroll the identity again.
+      - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'
         warning: restarting drops the connections of the tunneler's other identities.

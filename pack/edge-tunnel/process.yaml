@@ -23,21 +23,22 @@ signatures:
         check: run `ls -ld {folder}`.
         if: {not-text: [is not a directory]}
         confirmed-by: [Operation not permitted]
-      - cause: A file is in the place of the directory.
+      - id: not-directory
+        cause: A file is in the place of the directory.
         headline: Tunneler's IPC socket path is not a directory
         if: {text: [is not a directory]}
     steps:
-      - do: Move {folder|that file} out of the way.
-        if: {text: [is not a directory]}
-      - do: Make the tunneler's user the owner.
+      - repair: Move {folder|that file} out of the way.
+        for: not-directory
+      - repair: Make the tunneler's user the owner.
         command: sudo chown -R {owner} {folder}
         run-on: the client
-        if: {not-text: [is not a directory]}
-      - do: Restart the tunneler as a service, not manually as root.
+        for: not not-directory
+      - repair: Restart the tunneler as a service, not manually as root.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
-        always: true
+        for: any
 
   - id: tunneler-no-control-socket
     title: Tunneler cannot open its IPC socket
@@ -70,17 +71,17 @@ signatures:
       - cause: On Windows, another tunneler process already owns the named pipe.
         if: {platform: windows}
     steps:
-      - do: Check that the `ziti` group exists.
+      - check: Check that the `ziti` group exists.
         command: getent group ziti
         run-on: the client
-      - do: If a second tunneler process is running, stop it.
+      - repair: If a second tunneler process is running, stop it.
         run-on: the client
         warning: the other tunneler may be in use, and stopping it drops its connections.
         if: {platform: windows}
-      - do: If the group is missing, create it.
+      - repair: If the group is missing, create it.
         command: sudo groupadd --system ziti
         run-on: the client (Linux)
-      - do: Restart the tunneler service.
+      - repair: Restart the tunneler service.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
@@ -105,15 +106,15 @@ signatures:
         check: run `free -m`.
         if: {text: [Aborted]}
     steps:
-      - do: If the tunneler has not restarted, start it.
+      - repair: If the tunneler has not restarted, start it.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
-      - do: Save the log and stack trace before they are rotated.
+      - repair: Save the log and stack trace before they are rotated.
         command: '@log-recent ziti-edge-tunnel 1h > crash.log'
         run-on: the client (Linux package)
-      - do: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
+      - repair: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
         run-on: the client
-      - do: Report the crash with the saved log at github.com/openziti/ziti-tunnel-sdk-c.
+      - prevent: Report the crash with the saved log at github.com/openziti/ziti-tunnel-sdk-c.
         warning: the log contains service and user names, so review it before publishing.
     see-also: >-
       At WARN level, `received signal` (`Interrupt`, `Terminated`) is a normal shutdown. In 1.18.7 and later, a
@@ -144,19 +145,19 @@ signatures:
         check: run `systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles`.
       - cause: The `--proxy` value is not in `http://HOST:PORT` form.
     steps:
-      - do: Check the service's environment.
+      - check: Check the service's environment.
         command: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
         run-on: the client (Linux package)
-      - do: >-
+      - repair: >-
           If you need a proxy, set the variable or `--proxy` to `http://HOST:PORT`. The proxy must allow CONNECT to
           the controller and router ports.
         run-on: the client
-      - do: >-
+      - repair: >-
           If you need no proxy, add `UnsetEnvironment=HTTP_PROXY http_proxy` under `[Service]`. An empty value still
           counts as a proxy.
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
-      - do: Start the tunneler.
+      - repair: Start the tunneler.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
@@ -184,18 +185,19 @@ signatures:
       - cause: The backup is intact, but the destination directory does not exist.
         if: {text: [no such file or directory]}
         headline: 'Tunneler cannot restore its identities after a Windows upgrade: the destination directory is missing'
+      - {id: failed-copy, if: {text: [failed to copy]}}
     steps:
-      - do: If every message is `Restored` or `keeping existing file`, ignore them.
-        if: {not-text: [failed to copy]}
-      - do: If a copy failed, back up the named file immediately, for example to C:\ziti-saved.
+      - repair: If every message is `Restored` or `keeping existing file`, ignore them.
+        for: not failed-copy
+      - repair: If a copy failed, back up the named file immediately, for example to C:\ziti-saved.
         run-on: the client, as administrator
         warning: Windows deletes Windows.old after a few days, and it holds the only copy of the key.
-      - do: >-
+      - repair: >-
           Copy the file, with its original name, to
           C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry. Create that directory if it is missing.
         run-on: the client, as administrator
         warning: do not overwrite an existing file there; it is newer.
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: this drops all connections through the tunneler, for every identity.
@@ -237,17 +239,18 @@ signatures:
     causes:
       - cause: The controller did not respond, or the API session had ended.
         if: {not-text: [failed to update posture]}
-      - cause: The edge router connection dropped before the router replied.
+      - id: failed-update-posture
+        cause: The edge router connection dropped before the router replied.
         if: {text: [failed to update posture]}
     steps:
-      - do: Wait for the client to authenticate and resubmit.
-      - do: If the error persists, check that the controller responds.
+      - repair: Wait for the client to authenticate and resubmit.
+      - check: If the error persists, check that the controller responds.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        if: {not-text: [failed to update posture]}
-      - do: Check that the edge router is online.
+        for: not failed-update-posture
+      - check: Check that the edge router is online.
         command: ziti edge list edge-routers 'true limit none'
-        if: {text: [failed to update posture]}
+        for: failed-update-posture
     see-also: Affected dials report `failed posture check`.
 
   - id: posture-data-not-collected
@@ -269,10 +272,10 @@ signatures:
       - cause: The executable that the posture check names is missing, or the client's user cannot read it.
         if: {text: [failed hashing]}
     steps:
-      - do: Look up the path in the process posture check.
+      - check: Look up the path in the process posture check.
         command: ziti edge list posture-checks 'limit none' -j
-      - do: If a service is denied, install the executable at that path or give the client's user read access to it.
-      - do: If the path is wrong for every device, correct the posture check.
+      - repair: If a service is denied, install the executable at that path or give the client's user read access to it.
+      - repair: If the path is wrong for every device, correct the posture check.
         warning: devices that pass with the old path lose access to every service that requires this check.
     samples:
       match:
@@ -300,20 +303,20 @@ signatures:
         check: run `sudo ls -l /opt/openziti/etc/identities`.
         if: {text: [File exists]}
     steps:
-      - do: Move the JWT out of the directory. The tunneler then starts with its existing identities.
+      - repair: Move the JWT out of the directory. The tunneler then starts with its existing identities.
         command: sudo mv {folder|the identities directory}/{file|the name of the JWT file} /root/
         run-on: the client (Linux package)
         warning: >-
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
           after the JWT.
-      - do: >-
+      - repair: >-
           If the identity still needs enrolling and its JWT was rejected, create a new one, and enroll with it within
           30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new JWT. If the controller was only unreachable, copy the old one to new.jwt instead.
+      - repair: Enroll with the new JWT. If the controller was only unreachable, copy the old one to new.jwt instead.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
-      - do: >-
+      - check: >-
           If creating the JWT returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
           enrollments`, delete it and retry.
         command: ziti edge delete enrollment {.id|the enrollment ID}
@@ -345,18 +348,19 @@ signatures:
         check: read the preceding `enroll` error.
       - cause: The volume holds only a JWT, which is ignored unless `ZITI_IDENTITY_BASENAME` names it.
     steps:
-      - do: If `enroll` logged a connection or file error, fix it and retry with the same JWT.
-      - do: Check the container's volume mounts.
+      - repair: If `enroll` logged a connection or file error, fix it and retry with the same JWT.
+      - check: Check the container's volume mounts.
         command: docker inspect {.container}
         run-on: the container host
-      - do: If the old container still exists, copy its identity out.
+      - repair: If the old container still exists, copy its identity out.
         command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
         run-on: the container host
         warning: do not remove the old container first; it may hold the only copy of the identity.
-      - do: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
-      - do: If the identity is lost or its JWT was rejected, create a new enrollment JWT, which is valid for 30 minutes.
+      - repair: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
+      - repair: >-
+          If the identity is lost or its JWT was rejected, create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Start the container with a volume and the JWT, in addition to its usual options.
+      - repair: Start the container with a volume and the JWT, in addition to its usual options.
         command: docker run -v {.volume}:/ziti-edge-tunnel -e ZITI_ENROLL_TOKEN="$(cat new.jwt)" {.image}
         run-on: the container host
         warning: without a volume, the new identity is lost when the container is removed.
@@ -375,10 +379,12 @@ signatures:
     capture: [directory]
     meaning: The package's startup script exited because the directory is missing or the `ziti` user cannot list it.
     steps:
-      - do: Restore the package's ownership and permissions. The service then starts automatically.
+      - repair: Restore the package's ownership and permissions. The service then starts automatically.
         command: sudo sh -c 'mkdir -p /opt/openziti/etc/identities && cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-      - do: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
+        risky: true # REVIEW
+        for: any
+      - repair: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
     samples:
       match:
         - '{"level":"error","msg":"ERROR: identity directory ''/opt/openziti/etc/identities'' is not readable or executable (listable)"}'
@@ -398,9 +404,11 @@ signatures:
       - DNS dnsmasq option should be `--dns=dnsmasq:<hosts-dir> # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
       - DNS setting '%s' is not supported # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
     meaning: '`ziti-edge-tunnel` exited after rejecting its arguments.'
+    causes:
+      - {id: invalid-ip-range, if: {text: [Invalid IP range]}}
     steps:
-      - do: Set `--dns-ip-range` (`ZITI_DNS_IP_RANGE` in the Linux package) to a range such as 100.64.0.1/10.
-        if: {text: [Invalid IP range]}
-      - do: Review the usage help and correct the option named in the error.
+      - repair: Set `--dns-ip-range` (`ZITI_DNS_IP_RANGE` in the Linux package) to a range such as 100.64.0.1/10.
+        for: invalid-ip-range
+      - check: Review the usage help and correct the option named in the error.
         command: '@tunneler help'
         run-on: the client

@@ -13,19 +13,21 @@ diagnoses:
       Raft identifies a member by this ID, so adding one of the two controllers removes the other from the cluster.
       The certificates were probably copied from one host to the other.
     remedy:
-      - do: "List the members to see which address currently holds the ID."
+      - check: "List the members to see which address currently holds the ID."
         command: '@cluster list'
         run-on: the leader, as root
-      - do: >-
+      - repair: >-
           Issue new client and server certificates for the other controller, setting MY_ID in this procedure to a new,
           unique ID.
         command: zlog rules show recipe-controller-certificate
         warning: Use the same root CA, or the other controllers will reject the certificates.
-      - do: Reset that controller and add it to the cluster under its new ID.
+      - repair: Reset that controller and add it to the cluster under its new ID.
         command: zlog rules show recipe-fresh-data
         warning: >-
           Anything that exists only on it will be lost. Do not remove the shared ID from the cluster; that would remove
           the working member.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: 'sudo openssl x509 -noout -subject -in "${CERT:?the identity.cert path}"'
         expect: the same common name on both controllers
@@ -44,23 +46,28 @@ diagnoses:
     cause: >-
       Peers reject new TLS connections that depend on it. Established connections stay up, which can hide the problem
       until a restart.
+    causes:
+      - {id: role-ca, if: {text: [role=CA]}}
+      - {id: kind-router, if: {text: [kind=router]}}
+      - {id: kind-controller, if: {text: [kind=controller]}}
     remedy:
-      - do: >-
+      - repair: >-
           Renew the CA certificate with its existing key and subject. Update the chain files and CA bundles that
           contain it.
         warning: Do not give the CA a new key. Every router and identity enrolled under it would have to re-enroll.
-        if: {text: [role=CA]}
-      - do: >-
+        for: role-ca
+      - repair: >-
           Renew {f.node}'s certificate through its package, image or chart. If you issued it yourself, use
           `zlog rules show recipe-controller-certificate` instead.
         command: zlog rules show recipe-renew-certificates
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [kind=router]}
-      - do: "Re-enroll the router. If the file is in `alt_server_certs`, renew it at its issuer instead."
+        for: not kind-router
+      - repair: "Re-enroll the router. If the file is in `alt_server_certs`, renew it at its issuer instead."
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
-        if: {not-text: [kind=controller]}
-      - do: "Restart {f.node} to load the new certificate."
+        for: [not kind-controller, any]
+        risky: true # REVIEW
+      - repair: "Restart {f.node} to load the new certificate."
         warning: Restart one controller at a time, to preserve quorum.
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
@@ -90,18 +97,21 @@ diagnoses:
     cause: >-
       Peers reject it until then. If the certificate was issued after the logs were written, they do not show its
       effect.
+    causes:
+      - {id: kind-router, if: {text: [kind=router]}}
     remedy:
-      - do: Check the clock.
+      - check: Check the clock.
         command: '@show-clock'
         run-on: '{f.node} and the host that issued the certificate'
-      - do: "If the issuing host's clock was ahead, correct it and reissue the certificate."
+      - repair: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [kind=router]}
-      - do: If the controller's clock was ahead, correct it and re-enroll the router.
+        for: not kind-router
+      - repair: If the controller's clock was ahead, correct it and re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
-        if: {text: [kind=router]}
+        for: kind-router
+        risky: true # REVIEW
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
         expect: notBefore is in the future
@@ -120,7 +130,7 @@ diagnoses:
       A clustered controller needs spiffe://DOMAIN/controller/ID in both its client and server certificates, where ID
       is the common name of identity.cert. Otherwise it fails at startup or its peers reject it.
     remedy:
-      - do: "Reissue the {f.role} certificate with --spiffe-id controller/{f.id|ID} and replace {f.file}."
+      - repair: "Reissue the {f.role} certificate with --spiffe-id controller/{f.id|ID} and replace {f.file}."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the same root CA and SANs. An existing member must also keep the ID that the member list shows.
         impact: stop
@@ -158,12 +168,12 @@ diagnoses:
       TLS connections between them fail. Either the certificate was issued under a different root CA, or the file is
       missing an intermediate certificate.
     remedy:
-      - do: "Set CERT to a copy of {f.file} and CA to the identity.ca path, and check which issuer is missing."
+      - repair: "Set CERT to a copy of {f.file} and CA to the identity.ca path, and check which issuer is missing."
         command: 'openssl verify -partial_chain -CAfile "${CA:?}" -untrusted "${CERT:?}" "$CERT"'
         run-on: "{f.verifier}"
-      - do: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
+      - repair: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
         warning: restarting drops the node's connections.
-      - do: >-
+      - repair: >-
           If it is a different root, reissue the certificates under the network's root CA. If they already are, correct
           the identity.ca bundle of {f.verifiers} instead.
         command: zlog rules show recipe-controller-certificate
@@ -193,19 +203,23 @@ diagnoses:
     cause: >-
       Peers and clients that dial the advertised address reject the certificate. In 1.4.0 and later, the {f.kind} also
       refuses to start.
+    causes:
+      - {id: kind-router, if: {text: [kind=router]}}
+      - {id: kind-controller, if: {text: [kind=controller]}}
     remedy:
-      - do: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
+      - repair: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
         run-on: "{f.node}"
         warning: a member with a new address is unreachable until re-added, and enrolled clients may keep the old one.
-      - do: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
+      - repair: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
         command: zlog rules show recipe-controller-certificate
         warning: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.
-        if: {not-text: [kind=router]}
-      - do: "Otherwise, add {f.host} under edge.csr.sans and re-enroll the router."
+        for: not kind-router
+      - repair: "Otherwise, add {f.host} under edge.csr.sans and re-enroll the router."
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
-        if: {not-text: [kind=controller]}
-      - do: "Restart {f.node} to apply the change."
+        for: [not kind-controller, any]
+        risky: true # REVIEW
+      - repair: "Restart {f.node} to apply the change."
         warning: Its existing connections will be dropped.
     confirm:
       - command: "sudo openssl x509 -noout -ext subjectAltName -in {f.path|the identity.server_cert path}"
@@ -222,7 +236,7 @@ diagnoses:
     severity: info
     summary: "{f.node} is in the trust domain {f.domain}, and {f.other} is in {f.other-domain}."
     cause: OpenZiti's documentation asks for one trust domain per cluster, but controllers do not enforce it.
-    remedy: [{do: Use one trust domain the next time you issue controller certificates.}]
+    remedy: [{prevent: Use one trust domain the next time you issue controller certificates.}]
     confirm:
       - command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"'
         expect: different domains after spiffe:// on the two controllers

@@ -11,7 +11,7 @@ diagnoses:
     cause: >-
       The tunneler neither authenticates with a disabled identity nor intercepts its services.
     remedy:
-      - do: "If its services are needed, enable the identity in the app or, on Linux, with this command."
+      - repair: "If its services are needed, enable the identity in the app or, on Linux, with this command."
         command: >-
           sudo ziti-edge-tunnel on_off_identity -i "${IDENTITY:?its Identifier in tunnel_status}" -o t
         run-on: the client
@@ -29,7 +29,7 @@ diagnoses:
     cause: >-
       Its services are unavailable until the user logs in with that provider.
     remedy:
-      - do: "Log in from the app or, on Linux, open the URL that this command prints."
+      - repair: "Log in from the app or, on Linux, open the URL that this command prints."
         command: >-
           sudo ziti-edge-tunnel ext-jwt-login -i "${IDENTITY:?its Identifier in tunnel_status}"
         run-on: the client
@@ -49,11 +49,11 @@ diagnoses:
     cause: >-
       The services that require MFA, or all of them at login, are unavailable until the user enters a TOTP code.
     remedy:
-      - do: "Enter the code in the app or, on Linux, with this command."
+      - repair: "Enter the code in the app or, on Linux, with this command."
         command: >-
           sudo ziti-edge-tunnel submit_mfa -i "${IDENTITY:?its Identifier in tunnel_status}" -c "${CODE:?the TOTP code}"
         run-on: the client
-      - do: "If the identity has no authenticator app yet, enroll it in MFA first."
+      - repair: "If the identity has no authenticator app yet, enroll it in MFA first."
     confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"MfaNeeded": true'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -71,8 +71,8 @@ diagnoses:
     cause: >-
       It cannot dial any service. The state does not show why; the tunneler's log does.
     remedy:
-      - do: "Analyze the tunneler's log from the same time, for the controller's response."
-      - do: "Check that the identity exists and is enabled on the controller."
+      - repair: "Analyze the tunneler's log from the same time, for the controller's response."
+      - check: "Check that the identity exists and is enabled on the controller."
         command: >-
           ziti edge list identities 'true limit none'
     confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'an auth_state other than FullyAuthenticated'}]
@@ -89,10 +89,10 @@ diagnoses:
     cause: >-
       Dials are rejected until the device passes all checks of one policy.
     remedy:
-      - do: "List the posture checks, and compare those of the quoted type with the device."
+      - check: "List the posture checks, and compare those of the quoted type with the device."
         command: >-
           ziti edge list posture-checks 'true limit none'
-      - do: "Bring the device into compliance, or correct the check if it is out of date."
+      - repair: "Bring the device into compliance, or correct the check if it is out of date."
     confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"IsPassing": false'}]
     alternatives: [{cause: The device is not meant to have access, check: review the service policy}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -110,10 +110,11 @@ diagnoses:
     cause: >-
       Every dial needs an edge router. The dump does not show why they are disconnected; the tunneler's log does.
     remedy:
-      - do: "Check whether the routers are online."
+      - check: "Check whether the routers are online."
         command: >-
           ziti edge list edge-routers 'true limit none'
-      - do: "If they are, check that the client can resolve and reach their advertised addresses, which the dump lists."
+      - check: >-
+          If they are, check that the client can resolve and reach their advertised addresses, which the dump lists.
     confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'connected[N] for every channel'}]
     alternatives: [{cause: The device had just woken up, check: save the dump again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -129,10 +130,11 @@ diagnoses:
     cause: >-
       This matters only for a service that none of the connected routers may carry.
     remedy:
-      - do: "Check whether the routers are online."
+      - check: "Check whether the routers are online."
         command: >-
           ziti edge list edge-routers 'true limit none'
-      - do: "If they are, check that the client can resolve and reach their advertised addresses, which the dump lists."
+      - check: >-
+          If they are, check that the client can resolve and reach their advertised addresses, which the dump lists.
     confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'connected[N] for some channels'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -147,8 +149,8 @@ diagnoses:
     cause: >-
       That traffic never reaches the tunneler, so nothing is logged. Usually another VPN uses the same range.
     remedy:
-      - do: "If the adapter belongs to another VPN, disconnect that VPN and try again."
-      - do: "To use both, move the tunneler's DNS range or the service's intercept address out of the other range."
+      - repair: "If the adapter belongs to another VPN, disconnect that VPN and try again."
+      - repair: "To use both, move the tunneler's DNS range or the service's intercept address out of the other range."
     confirm: [{command: route print, expect: 'a route of another adapter with a longer prefix or a lower metric'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]

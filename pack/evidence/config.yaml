@@ -10,19 +10,22 @@ diagnoses:
       {f.config} sets db in addition to {f.section}. Whenever {f.node} starts with an empty data directory, it
       bootstraps a separate cluster from that database. Version 1.1 does so only if raft.minClusterSize is met.
     cause: Emptying the directory does not help until the setting is changed.
+    causes:
+      - {id: setting-db, if: {text: [setting=db]}}
+      - {id: setting-min-cluster, if: {text: [setting=minClusterSize]}}
     remedy:
-      - do: >-
+      - repair: >-
           Remove the db setting from {f.config}. The 1.x Linux package then needs the override in
           `package-check-refuses-clustered`.
         run-on: "{f.node}"
-        if: {text: [setting=db]}
-      - do: "Set raft.minClusterSize to 2 or more in {f.config}."
+        for: setting-db
+      - repair: "Set raft.minClusterSize to 2 or more in {f.config}."
         run-on: "{f.node}"
-        if: {text: [setting=minClusterSize]}
-      - do: "Back up the database."
+        for: setting-min-cluster
+      - repair: "Back up the database."
         command: '@controller snapshot-db'
         run-on: "{f.node}, as root"
-      - do: >-
+      - repair: >-
           Reset {f.node}, then add it from the leader. If the leader already lists it, use
           `zlog rules show recipe-rejoin-node` instead.
         command: zlog rules show recipe-fresh-data
@@ -31,7 +34,9 @@ diagnoses:
           bootstrap a second cluster again.
         impact: reset
         member: '{f.node}'
-    prevention: Run zlog preflight on the configurations before adding a controller.
+        risky: true # REVIEW
+        for: any
+      - prevent: Run zlog preflight on the configurations before adding a controller.
     confirm: [{command: '@cluster list', expect: "on {f.node}, it is the only voter and the leader"}]
     alternatives: [{cause: The controller was also initialized manually, check: its shell history has an init command}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
@@ -62,12 +67,12 @@ diagnoses:
       nor a db setting, {f.node} cannot start.
     cause: The raft section was renamed to cluster in 1.4.0. The other name is ignored without a warning.
     remedy:
-      - do: "Rename the {f.section} section to {f.expected} in {f.config}."
+      - repair: "Rename the {f.section} section to {f.expected} in {f.config}."
         run-on: "{f.node}"
         warning: >-
           Changes made while the controller ran standalone exist only in the db file. If the data directory is empty
           and db is set, the controller bootstraps its own cluster; remove db first if it is to join an existing one.
-      - do: Restart the controller.
+      - repair: Restart the controller.
         command: '@restart ziti-controller'
         run-on: "{f.node}"
         warning: Its routers and clients must reconnect.
@@ -97,12 +102,12 @@ diagnoses:
     summary: "{f.config} has a {f.section} section but does not set {f.missing}, so {f.node} cannot start."
     cause: A clustered controller needs a directory for its Raft data and an address at which its peers can reach it.
     remedy:
-      - do: "Set {f.settings} in {f.config}."
+      - repair: "Set {f.settings} in {f.config}."
         run-on: "{f.node}"
         warning: >-
           If the controller has been a member before, use its previous data directory and address, or the cluster will
           not recognize it.
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: "{f.node}"
     confirm: [{command: '@status ziti-controller', expect: the service exits at startup}]
@@ -122,11 +127,11 @@ diagnoses:
       {f.bound}.
     cause: The controller requires an exact match of host and port, and exits at startup without one.
     remedy:
-      - do: >-
+      - repair: >-
           Set edge.api.address and the address of an edge-client bind point under web to the same value: the host and
           port that clients use. The host must be in the certificate's SANs.
         run-on: "{f.node}"
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: "{f.node}"
     confirm: [{command: '@status ziti-controller', expect: the service exits at startup}]

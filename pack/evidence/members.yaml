@@ -16,18 +16,20 @@ diagnoses:
       Each side bootstrapped its own Raft cluster and has its own database. Raft cannot merge them, so a change made
       on one side never reaches the other.
     remedy:
-      - do: "Back up the database."
+      - repair: "Back up the database."
         command: '@controller snapshot-db'
         run-on: "{f.leader} and {f.other}, as root"
-      - do: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
+      - repair: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
         command: ziti edge list identities
         run-on: a host with the ziti CLI
-      - do: "Reset each controller of the other cluster, then add it to the cluster that you keep."
+      - repair: "Reset each controller of the other cluster, then add it to the cluster that you keep."
         command: zlog rules show recipe-fresh-data
         warning: >-
           Anything that exists only in the other cluster will be lost. Do not initialize a controller after the reset;
           that would bootstrap a second cluster again.
-    prevention: Initialize exactly one controller. Start the others uninitialized and add them from the leader.
+        risky: true # REVIEW
+        for: any
+      - prevent: Initialize exactly one controller. Start the others uninitialized and add them from the leader.
     confirm: [{command: '@cluster list', expect: the two controllers still report different leaders}]
     alternatives:
       - cause: The lists were saved before and after a membership change
@@ -45,14 +47,14 @@ diagnoses:
       Electing a leader takes a quorum of {f.needed} of the {f.voters} voters.
     cause: Without a leader, the cluster cannot accept writes.
     remedy:
-      - do: "Check that the controller is running."
+      - check: "Check that the controller is running."
         command: '@status ziti-controller'
-        finds: running
         run-on: "{f.disconnected|each voter}"
-      - do: "List the members again. An election normally takes a few seconds."
+        for: stopped
+      - check: "List the members again. An election normally takes a few seconds."
         command: '@cluster list'
         run-on: any controller, as root
-      - do: "If there is still no leader, collect and analyze the logs from all controllers."
+      - repair: "If there is still no leader, collect and analyze the logs from all controllers."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
         run-on: a host with SSH access to the controllers
     confirm: [{command: '@cluster list', expect: LEADER is false in every row}]
@@ -74,9 +76,9 @@ diagnoses:
       The cluster rejects writes until all connected controllers run the same version. This is expected during a
       rolling upgrade.
     remedy:
-      - do: "Upgrade the controllers that run the older version, one at a time and the leader last."
+      - prevent: "Upgrade the controllers that run the older version, one at a time and the leader last."
         warning: Do not downgrade a controller. An older version cannot open a database that has been migrated.
-      - do: "Confirm that all members report the same version."
+      - confirm: "Confirm that all members report the same version."
         command: '@cluster list'
         run-on: the leader, as root
     confirm: [{command: '@cluster list', expect: different values under VERSION}]
@@ -96,11 +98,11 @@ diagnoses:
       connected, and the cluster needs {f.needed} to accept writes.
     cause: A disconnected voter receives no updates, and the cluster tolerates one failure fewer.
     remedy:
-      - do: "Check that the controller is running."
+      - check: "Check that the controller is running."
         command: '@status ziti-controller'
-        finds: running
         run-on: "{f.node}"
-      - do: "If it is running, check that the leader can reach it."
+        for: stopped
+      - check: "If it is running, check that the leader can reach it."
         command: '@test-port {f.address.host|its host} {f.address.port|its port}'
         run-on: "{f.leader}"
         warning: Do not restart another voter until this one is back, or the cluster may lose quorum.

@@ -4,6 +4,7 @@ version: 1
 recipes:
   - id: preflight-keep-data
     title: Decide which cluster to keep before joining
+    purpose: repair
     clustered: true
     steps:
       - do: "Back up the database."
@@ -18,6 +19,7 @@ recipes:
 
   - id: preflight-reset-member
     title: Reset a former member before it rejoins
+    purpose: repair
     steps:
       - do: "Reset {node|the controller} and add it back. The leader has every entry that it applied."
         command: zlog rules show recipe-rejoin-node
@@ -25,6 +27,7 @@ recipes:
 
   - id: preflight-list-joiner
     title: Check that a controller is uninitialized
+    purpose: check
     steps:
       - do: "List the members. An uninitialized controller prints only the header."
         command: '@cluster list'
@@ -33,6 +36,7 @@ recipes:
 
   - id: preflight-list-members
     title: Provide the leader's member list
+    purpose: repair
     clustered: true
     steps:
       - do: "Save the member list, and add the file to the input."
@@ -41,6 +45,7 @@ recipes:
 
   - id: preflight-provide-files
     title: Provide configurations and certificates
+    purpose: repair
     steps:
       - do: "Collect the configurations and certificates, and run preflight on the archive."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
@@ -48,11 +53,13 @@ recipes:
 
   - id: preflight-name-joiner
     title: Name the joining controller
+    purpose: repair
     steps:
       - do: "Name the joining controller with --joiner, or add its log or configuration to the input."
 
   - id: preflight-new-id
     title: Give the joining controller a unique ID
+    purpose: repair
     steps:
       - do: >-
           Issue new certificates for {node|the joining controller}, with a unique common name and a matching SPIFFE ID.
@@ -61,12 +68,14 @@ recipes:
 
   - id: preflight-new-address
     title: Give the joining controller its own address
+    purpose: repair
     steps:
       - do: "Set ctrl.options.advertiseAddress to an address that is in its SANs and that no other controller uses."
         run-on: "{node|the joining controller}"
 
   - id: preflight-test-port
     title: Check that the members can reach the joining controller
+    purpose: check
     steps:
       - do: "Check that the advertised address is reachable."
         command: '@test-port {address.host|the advertised host} {address.port|the advertised port}'
@@ -74,6 +83,7 @@ recipes:
 
   - id: preflight-compare-versions
     title: Compare the controllers' versions
+    purpose: check
     steps:
       - do: "Check that the version is the same."
         command: ziti --version
@@ -81,6 +91,7 @@ recipes:
 
   - id: preflight-same-version
     title: Install the cluster's version
+    purpose: repair
     steps:
       - do: >-
           Install the version that the cluster runs. Its section is named cluster in 1.4.0 and later, and raft before.
@@ -88,12 +99,14 @@ recipes:
 
   - id: preflight-min-cluster-size
     title: Keep a 1.1 controller from bootstrapping
+    purpose: repair
     steps:
       - do: "Set raft.minClusterSize to 2 or more before the first start."
         run-on: "{node|the joining controller}"
 
   - id: preflight-enable-clustering
     title: Configure a controller for clustering
+    purpose: repair
     steps:
       - do: >-
           Replace the db setting with cluster.dataDir (raft.dataDir before 1.4.0). The 1.x Linux package then needs
@@ -103,11 +116,13 @@ recipes:
 
   - id: preflight-initialize-one
     title: Initialize the first controller
+    purpose: repair
     steps:
       - do: "Initialize exactly one controller, then add the others from it."
         warning: Initializing a second controller creates a separate cluster that cannot be merged with the first.
 
   - id: preflight-diagnose
     title: Diagnose the cluster before joining
+    purpose: repair
     steps:
       - do: "Run zlog diagnose on the same input, and fix what it finds before adding {node|the controller}."

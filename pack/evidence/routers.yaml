@@ -14,10 +14,12 @@ diagnoses:
       The controller closes the router's control channel, so the router stays offline. This happens when the router's
       files or the controller's database are restored from before a renewal or re-enrollment.
     remedy:
-      - do: "If another host holds a newer certificate and key for this router, use those files."
-      - do: "Otherwise, re-enroll {f.router}."
+      - repair: "If another host holds a newer certificate and key for this router, use those files."
+      - repair: "Otherwise, re-enroll {f.router}."
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: 'sudo openssl x509 -noout -fingerprint -sha1 -in "${CERT:?the identity.cert path}"'
         expect: a different fingerprint from the one in the edge router list
@@ -35,16 +37,17 @@ diagnoses:
     summary: "Every terminator of {f.services} is on {f.routers}, which is offline."
     cause: Dials fail until one of the terminating routers reconnects to the controller.
     remedy:
-      - do: Start the router if it is stopped.
+      - repair: Start the router if it is stopped.
         command: '@start ziti-router'
         run-on: '{f.routers}'
-      - do: If it is running, look for control channel errors in its log, and restore its connection to the controller.
+      - check: >-
+          If it is running, look for control channel errors in its log, and restore its connection to the controller.
         command: '@log-last ziti-router 200'
         run-on: '{f.routers}'
-      - do: "Confirm that the router is online again."
+      - confirm: "Confirm that the router is online again."
         command: ziti edge list edge-routers 'true limit none'
         run-on: a host with the ziti CLI
-    prevention: Host each service through at least two routers.
+      - prevent: Host each service through at least two routers.
     confirm: [{command: ziti edge list edge-routers 'true limit none', expect: "ONLINE is false for {f.routers}"}]
     alternatives: [{cause: The router is connected only to other controllers, check: a list from another controller shows it as online}]
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]

@@ -21,18 +21,20 @@ signatures:
         check: read the enrollment error in the terminal.
         if: {not-text: [etc/controller/bootstrap.bash]}
     steps:
-      - do: Find the error before `Something went wrong.` in the terminal. The `Output` file does not contain it.
-      - do: >-
+      - check: Find the error before `Something went wrong.` in the terminal. The `Output` file does not contain it.
+      - repair: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
           `controller`. The script keeps an existing config.yml, so correct a wrong address there too.
         command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
-      - do: Delete the answers file once the bootstrap succeeds.
+      - repair: Delete the answers file once the bootstrap succeeds.
         command: sudo rm {.answers|the answers file}
         run-on: the host
         warning: >-
           the answers file and `DEBUG=1` output can contain the admin password or the router's JWT, so do not share
           them.
+        risky: true # REVIEW
+        for: any
     see-also: The script also prints `Something went wrong.` when interrupted with Ctrl-C.
 
   - id: router-setup-lacks-answer
@@ -51,23 +53,26 @@ signatures:
     causes:
       - cause: The named variable is in neither the answers file nor the environment.
         check: '`sudo` drops the environment unless you use `sudo -E`.'
+      - {id: ziti-router-advertised, if: {text: [ZITI_ROUTER_ADVERTISED_ADDRESS]}}
+      - {id: must-set, if: {text: [must be set]}}
     steps:
-      - do: If you have no JWT yet, create the router in the controller.
+      - repair: If you have no JWT yet, create the router in the controller.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
-        if: {not-text: [ZITI_ROUTER_ADVERTISED_ADDRESS]}
-      - do: >-
+        for: not ziti-router-advertised
+      - repair: >-
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` in the container's environment to a stable address that clients and other
           routers can reach, and recreate the container.
-        if: {text: [must be set]}
-      - do: >-
+        for: must-set
+      - repair: >-
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. Use a stable address that
           clients and other routers can reach. The token can be the absolute path to the `.jwt` file.
         run-on: the host
-        if: {not-text: [must be set]}
-      - do: Run the bootstrap script with the absolute path to that file; it ignores a path relative to your directory.
+        for: not must-set
+      - repair: >-
+          Run the bootstrap script with the absolute path to that file; it ignores a path relative to your directory.
         command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
-        if: {not-text: [must be set]}
+        for: not must-set
 
   - id: router-start-without-identity
     title: Router has no identity or enrollment token
@@ -88,18 +93,20 @@ signatures:
       - cause: The router is new, and its JWT is missing or empty.
         check: see `ZITI_ENROLL_TOKEN`, or `enrollmentJwt` in the chart.
     steps:
-      - do: If the router has worked before, restore its volume or previous name and start it. No JWT is needed.
+      - repair: If the router has worked before, restore its volume or previous name and start it. No JWT is needed.
         run-on: the container host or in Kubernetes
         warning: do not re-enroll as a shortcut; that invalidates the certificate that may still be in the old volume.
-      - do: If the router is new, create it to get a JWT.
+      - repair: If the router is new, create it to get a JWT.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
-      - do: If the router exists but its certificate is lost, create a re-enrollment JWT.
+      - repair: If the router exists but its certificate is lost, create a re-enrollment JWT.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's certificates, so never run it on a working router.
-      - do: Start the container with the JWT.
+        risky: true # REVIEW
+        for: any
+      - repair: Start the container with the JWT.
         command: ZITI_ENROLL_TOKEN="$(cat {.file|the token file without .jwt}.jwt)" docker compose up -d
         run-on: the container host, in the Compose file's directory
-      - do: If the router runs in Kubernetes, pass the JWT to its Helm release.
+      - repair: If the router runs in Kubernetes, pass the JWT to its Helm release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt={.file|the token file without .jwt}.jwt
 
   - id: container-config-missing
@@ -118,13 +125,13 @@ signatures:
       - cause: The variable has an invalid value.
         check: the error shows the value.
     steps:
-      - do: Check where the config is mounted.
+      - check: Check where the config is mounted.
         command: docker inspect {.container} | grep -E '"(Source|Destination)"'
         run-on: the container host
-      - do: Mount the correct volume and start the container.
+      - repair: Mount the correct volume and start the container.
         command: docker compose up -d
         run-on: the container host
-      - do: If this is a new installation, set `ZITI_BOOTSTRAP_CONFIG=true`.
+      - repair: If this is a new installation, set `ZITI_BOOTSTRAP_CONFIG=true`.
         warning: >-
           do not do this if the volume is empty by mistake; a controller would start as a new, empty network that no
           router or client trusts.
@@ -146,15 +153,15 @@ signatures:
       - cause: The first bootstrap was interrupted, for example by a full disk.
         check: run `df -h`.
     steps:
-      - do: Find out which file is missing or empty.
+      - investigate: Find out which file is missing or empty.
         command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
         run-on: the controller's host
-      - do: If the controller has been in use, restore that file from a backup.
+      - repair: If the controller has been in use, restore that file from a backup.
         run-on: the controller's host
         warning: >-
           do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
           the original pair.
-      - do: If no router or client has ever enrolled, move `pki` and any config.yml aside and rerun the bootstrap.
+      - repair: If no router or client has ever enrolled, move `pki` and any config.yml aside and rerun the bootstrap.
         command: sudo sh -c 'cd /var/lib/ziti-controller && mv -T pki pki.old && { [ ! -e config.yml ] || mv -n config.yml pki.old/; }' && sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
         warning: >-
@@ -177,11 +184,11 @@ signatures:
       - cause: '`ZITI_BOOTSTRAP_ENROLLMENT` is not `true`.'
         check: run `grep ENROLLMENT /opt/openziti/etc/router/service.env`.
     steps:
-      - do: Unless the variable is `force`, which enrolls despite this message, enroll the router manually.
+      - repair: Unless the variable is `force`, which enrolls despite this message, enroll the router manually.
         command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: this overwrites the router's certificate files, so never run it on a working router.
-      - do: Make the service user the owner of the new files, and start the router.
+      - repair: Make the service user the owner of the new files, and start the router.
         command: '@restore-owner ziti-router && @start ziti-router'
         run-on: the router's host
 
@@ -198,7 +205,7 @@ signatures:
       The console is configured, but its assets ship in a separate package. The controller works normally, with
       nothing served at /zac/.
     steps:
-      - do: If you want the console, install its package. With dnf, run `sudo dnf install openziti-console`.
+      - repair: If you want the console, install its package. With dnf, run `sudo dnf install openziti-console`.
         command: sudo apt install openziti-console
         run-on: the controller's host
 
@@ -218,10 +225,10 @@ signatures:
       - cause: Renewal was declined during bootstrap, or `ZITI_AUTO_RENEW_CERTS` is false.
         check: run `systemctl is-enabled ziti-controller-cert-renewal.timer`.
     steps:
-      - do: Enable the renewal timer, and plan to restart the controller after each renewal (openziti/ziti#4116).
+      - repair: Enable the renewal timer, and plan to restart the controller after each renewal (openziti/ziti#4116).
         command: sudo systemctl enable --now ziti-controller-cert-renewal.timer
         run-on: the controller's host
-      - do: Check when the current certificate expires.
+      - check: Check when the current certificate expires.
         command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
         run-on: the controller's host
 
@@ -246,19 +253,20 @@ signatures:
       - cause: The disk is full.
         check: run `df -h /var/lib`.
     steps:
-      - do: Read the renewal service's log.
+      - investigate: Read the renewal service's log.
         command: sudo journalctl -u ziti-controller-cert-renewal -n 50 --no-pager
         run-on: the controller's host
-      - do: Check when the current certificate expires.
+      - check: Check when the current certificate expires.
         command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
         run-on: the controller's host
-      - do: If another user owns the PKI files, return them to the service user.
+      - repair: If another user owns the PKI files, return them to the service user.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki
         run-on: the controller's host
-      - do: Rerun the renewal.
+      - repair: Rerun the renewal.
         command: sudo systemctl start ziti-controller-cert-renewal.service
         run-on: the controller's host
-      - do: Restart the controller, or routers will reject tokens signed with the new certificate (openziti/ziti#4116).
+      - repair: >-
+          Restart the controller, or routers will reject tokens signed with the new certificate (openziti/ziti#4116).
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it restarts.

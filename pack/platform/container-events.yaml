@@ -21,10 +21,10 @@ signatures:
       - cause: The process is leaking memory.
         check: track `docker stats --no-stream` over several days.
     steps:
-      - do: Check that the container has restarted and how much memory it uses.
+      - check: Check that the container has restarted and how much memory it uses.
         command: docker ps; docker stats --no-stream
         run-on: the host
-      - do: Raise or remove the service's `mem_limit`, then recreate the container.
+      - prevent: Raise or remove the service's `mem_limit`, then recreate the container.
         command: docker compose up -d
         run-on: the host, in the Compose file's directory
         warning: recreating the container drops its connections and deletes any data that is not in a volume.
@@ -47,13 +47,12 @@ signatures:
       - cause: The process did not exit within 10 seconds of a stop request.
         check: a `container kill` event comes just before.
     steps:
-      - do: Read the end of the container's log.
+      - check: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
         run-on: the host
-      - do: Check whether the container has restarted.
+      - confirm: Check whether the container has restarted.
         command: docker ps -a
         run-on: the host
-        finds: recovery
 
   - id: container-started
     title: Container started
@@ -89,6 +88,6 @@ signatures:
     causes:
       - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
-      - do: Read the end of the container's log.
+      - check: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
         run-on: the host

@@ -18,7 +18,7 @@ signatures:
       - cause: '`ZITI_IDENTITY_JSON` was left set after the first startup.'
         check: run `docker compose config`.
     steps:
-      - do: >-
+      - repair: >-
           If a volume is mounted at /netfoundry, remove `ZITI_IDENTITY_JSON`, keep `ZITI_IDENTITY_BASENAME`, and
           recreate the container.
         command: docker compose up -d
@@ -37,8 +37,8 @@ signatures:
       The entrypoint writes `ZITI_IDENTITY_JSON` to a file, and exits if that file is not empty. It therefore fails
       when the same container is restarted.
     steps:
-      - do: Recreate the container instead of restarting it. If the file is in a volume, unset `ZITI_IDENTITY_JSON`.
-      - do: Upgrade the image to 0.22.21 or later, which no longer exits.
+      - repair: Recreate the container instead of restarting it. If the file is in a volume, unset `ZITI_IDENTITY_JSON`.
+      - prevent: Upgrade the image to 0.22.21 or later, which no longer exits.
     samples:
       match: ['ERROR: refusing to clobber non-empty Ziti identity file anna.json with contents of env var ZITI_IDENTITY_JSON!']
 
@@ -73,7 +73,7 @@ signatures:
       - cause: The variable was changed to switch the container to a different identity.
         check: compare the identity in the variable with the one in the file.
     steps:
-      - do: If you want to switch identities, set a new `ZITI_IDENTITY_BASENAME` and recreate the container.
+      - repair: If you want to switch identities, set a new `ZITI_IDENTITY_BASENAME` and recreate the container.
         command: docker compose up -d
         run-on: the container host
 
@@ -106,31 +106,32 @@ signatures:
       - cause: Another container has the port, often an earlier quickstart or a duplicate.
         check: run `docker ps`.
         if: {text: [port is already allocated]}
-      - cause: A host process has the port, such as a package-installed controller or router.
+      - id: address-already-in
+        cause: A host process has the port, such as a package-installed controller or router.
         check: run `sudo ss -ltnp 'sport = :PORT'`.
         if: {text: [address already in use]}
     steps:
-      - do: Find the container or process using the port.
+      - check: Find the container or process using the port.
         command: 'docker ps; @show-port {.port}'
         run-on: the container host
-        always: true
-      - do: If it is a leftover container, stop it.
+        for: any
+      - repair: If it is a leftover container, stop it.
         command: docker stop {.container}
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
-        if: {not-text: [address already in use]}
-      - do: If it is a leftover host process, stop and disable its service.
+        for: not address-already-in
+      - repair: If it is a leftover host process, stop and disable its service.
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
-        if: {text: [address already in use]}
-      - do: >-
+        for: address-already-in
+      - repair: >-
           If the port is legitimately in use, choose another with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`
           and start the container.
         command: docker compose up -d
         run-on: the container host
         warning: >-
           change the port only before the first startup; existing routers and clients would keep dialing the old one.
-        always: true
+        for: any
 
   - id: container-volume-not-writable
     title: 'Container cannot write to its volume: permission denied'
@@ -161,10 +162,10 @@ signatures:
         check: run `kubectl -n NAMESPACE exec POD -- ls -ldn /persistent`.
         if: {platform: kubernetes}
     steps:
-      - do: Find the container's user and volume.
+      - check: Find the container's user and volume.
         command: docker inspect {.container} | grep -E '"(User|Source|Destination)"'
         run-on: the container host
-      - do: >-
+      - repair: >-
           Stop the container and make that user the owner of the volume shown as `Source`. For ziti-host, use 65534
           instead of 2171.
         command: docker stop {.container} && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
@@ -172,14 +173,16 @@ signatures:
         warning: >-
           this changes the owner of everything in the volume, so use it only on a directory dedicated to this
           container.
-      - do: Start the container.
+        risky: true # REVIEW
+      - repair: Start the container.
         command: docker compose up -d
         run-on: the container host
-      - do: If SELinux is denying access, add `:Z` to the volume in the Compose file and recreate the container.
+      - repair: If SELinux is denying access, add `:Z` to the volume in the Compose file and recreate the container.
         command: docker compose up -d
         run-on: the container host
         warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
-      - do: If Kubernetes storage ignores `fsGroup`, make UID 2171 the owner of the volume's directory on that storage.
+      - repair: >-
+          If Kubernetes storage ignores `fsGroup`, make UID 2171 the owner of the volume's directory on that storage.
         if: {platform: kubernetes}
 
   - id: container-mounts-folder-for-file
@@ -194,10 +197,10 @@ signatures:
       - cause: A file that belongs next to the Compose file was moved or never downloaded.
         check: run `ls -ld` on the path in the error.
     steps:
-      - do: Remove the empty directory.
+      - repair: Remove the empty directory.
         command: sudo rmdir {.path|the host path in the message}
         run-on: the container host
-      - do: Put the correct file at that path and start the container.
+      - repair: Put the correct file at that path and start the container.
         command: docker compose up -d
         run-on: the container host
 
@@ -216,13 +219,13 @@ signatures:
       - cause: The host is an LXC container or a NAS without TUN support.
         check: run `systemd-detect-virt`.
     steps:
-      - do: Load the `tun` module and start the container.
+      - repair: Load the `tun` module and start the container.
         command: sudo modprobe tun && docker compose up -d
         run-on: the container host
-      - do: Configure the module to load at boot.
+      - repair: Configure the module to load at boot.
         command: echo tun | sudo tee /etc/modules-load.d/tun.conf
         run-on: the container host
-      - do: If the container only hosts services, use the `openziti/ziti-host` image, which needs no TUN device.
+      - repair: If the container only hosts services, use the `openziti/ziti-host` image, which needs no TUN device.
         run-on: the container host
 
   - id: container-unhealthy-blocks-others
@@ -241,10 +244,10 @@ signatures:
       - cause: Startup was just slow.
         check: '`docker ps` shows `healthy` shortly afterward.'
     steps:
-      - do: Check the unhealthy container's status and log.
+      - check: Check the unhealthy container's status and log.
         command: docker compose ps; docker logs --tail 50 {.container}
         run-on: the container host
-      - do: Rerun Compose once the container is healthy, fixing any logged errors first.
+      - repair: Rerun Compose once the container is healthy, fixing any logged errors first.
         command: docker compose up -d
         run-on: the container host
         warning: do not run `docker compose down -v`; it deletes all data and certificates.
@@ -263,10 +266,10 @@ signatures:
       - cause: The volume is read-only, or its file system does not allow `chown`.
         check: read the init container's log.
     steps:
-      - do: Read the failed service's log.
+      - check: Read the failed service's log.
         command: docker compose logs {.service}
         run-on: the container host
-      - do: Fix the error and rerun Compose.
+      - repair: Fix the error and rerun Compose.
         command: docker compose up -d
         run-on: the container host
 
@@ -288,10 +291,10 @@ signatures:
         check: run `systemctl status docker`.
         if: {not-text: [permission denied]}
     steps:
-      - do: Retry with `sudo`.
+      - repair: Retry with `sudo`.
         command: sudo docker ps
         run-on: the container host
-      - do: If the daemon is not running, start it.
+      - repair: If the daemon is not running, start it.
         command: sudo systemctl start docker
         run-on: the container host
 
@@ -307,18 +310,18 @@ signatures:
       - cause: The previous container was stopped but not removed.
         check: run `docker ps -a`.
     steps:
-      - do: Check the existing container's status.
+      - check: Check the existing container's status.
         command: docker ps -a --filter name={.name}
         run-on: the container host
-      - do: If it is stopped and you want to keep it, start it.
+      - repair: If it is stopped and you want to keep it, start it.
         command: docker start {.name}
         run-on: the container host
-      - do: If you want to replace it, first confirm that its data is in a volume.
+      - repair: If you want to replace it, first confirm that its data is in a volume.
         command: docker inspect {.name} | grep -E '"(Source|Destination)"'
         run-on: the container host
         warning: >-
           if no mount covers the data directory, save it with `docker cp` before removing anything.
-      - do: Remove the old container, then start the new one with the same volume.
+      - repair: Remove the old container, then start the new one with the same volume.
         command: docker rm {.name}
         run-on: the container host
         warning: >-
@@ -336,10 +339,10 @@ signatures:
     causes:
       - cause: Many hosts share one IP address, or a failing pod keeps pulling its image.
     steps:
-      - do: Log in to Docker Hub for a higher limit, then retry.
+      - repair: Log in to Docker Hub for a higher limit, then retry.
         command: docker login
         run-on: the container host
-      - do: >-
+      - repair: >-
           If you use Kubernetes, set a pull secret: `image.pullSecrets` in the controller and router charts, or
           `imagePullSecrets` in ziti-edge-tunnel, ziti-host and zrok.
         run-on: in the chart's values
@@ -361,10 +364,10 @@ signatures:
         check: see the registry name before the first slash.
         if: {not-text: [manifest unknown]}
     steps:
-      - do: List the images that the Compose file uses.
+      - check: List the images that the Compose file uses.
         command: docker compose config --images
         run-on: the container host
-      - do: >-
+      - repair: >-
           Correct the tag and name (`openziti/ziti-controller`, `openziti/ziti-router`, `openziti/ziti-edge-tunnel` or
           `openziti/ziti-host`), then start the container.
         command: docker compose up -d
@@ -388,16 +391,17 @@ signatures:
       - cause: A VPN or tunneler routes all private address ranges.
         check: run `ip route`.
     steps:
-      - do: List Docker networks and host routes.
+      - check: List Docker networks and host routes.
         command: 'docker network ls; @show-routes'
         run-on: the container host
-      - do: Remove unused networks.
+      - repair: Remove unused networks.
         command: docker network prune
         run-on: the container host
         warning: >-
           stopped containers lose their networks too. Start them with `docker compose up -d --force-recreate`, which
           keeps only the data in their volumes.
-      - do: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
+        risky: true # REVIEW
+      - repair: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
         run-on: the container host
 
   - id: quickstart-containers-failed
@@ -422,18 +426,20 @@ signatures:
       - cause: The router is not enrolled, or its advertised address is unreachable.
         if: {text: [timed out waiting]}
     steps:
-      - do: Read the preceding messages and the controller's log.
+      - check: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
         run-on: the container host
-      - do: >-
+      - repair: >-
           Rerun Compose. To retry a router, first rename its `.yaml` file in the volume; to retry the policies, first
           delete `access-control.init`.
         command: docker compose up -d
         run-on: the container host
-      - do: If setup fails again and the network is disposable, delete it and start over.
+      - repair: If setup fails again and the network is disposable, delete it and start over.
         command: docker compose down -v && docker compose up -d
         run-on: the container host
         warning: '`-v` deletes the entire network, including its certificates, identities and services.'
+        risky: true # REVIEW
+        for: any
 
   - id: quickstart-already-set-up
     title: Docker quickstart is already initialized

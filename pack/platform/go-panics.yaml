@@ -243,12 +243,14 @@ signatures:
         The corrupt file is `raft.db` if the stack trace includes `raft-boltdb`, and the controller's database
         otherwise.
     steps:
-      - do: Check the disk, preserve the files and restart the controller.
-      - do: If the crash recurs and the other members are healthy, reset this controller and rejoin it.
+      - repair: Check the disk, preserve the files and restart the controller.
+      - repair: If the crash recurs and the other members are healthy, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-      - do: If the crash recurs on the only controller, restore its latest backup.
+        risky: true # REVIEW
+        for: any
+      - repair: If the crash recurs on the only controller, restore its latest backup.
         command: zlog rules show database-corrupt
         warning: all changes since the backup will be lost.
     samples:
@@ -314,11 +316,13 @@ signatures:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.
     steps:
-      - do: If the other members are healthy, reset this controller and rejoin it.
+      - repair: If the other members are healthy, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-      - do: Otherwise, keep the data, upgrade and report the stack trace.
+        risky: true # REVIEW
+        for: any
+      - repair: Otherwise, keep the data, upgrade and report the stack trace.
     samples:
       match:
         - |-
@@ -354,11 +358,13 @@ signatures:
       - '`raft.db` or the snapshots are missing, mismatched or corrupt, if the panic recurs at every startup.'
       - The disk is full or failing, if storage errors come just before the panic.
     steps:
-      - do: Fix any disk problem.
-      - do: If the panic recurs and the other members are healthy, reset this controller and rejoin it.
+      - repair: Fix any disk problem.
+      - repair: If the panic recurs and the other members are healthy, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - |-

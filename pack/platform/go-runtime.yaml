@@ -226,10 +226,10 @@ signatures:
       A goroutine has been waiting for {minutes|many} minutes in {crash.function|the function shown in the stack trace},
       which should return almost immediately.
     steps:
-      - do: Restart the process to clear the deadlock.
+      - repair: Restart the process to clear the deadlock.
         warning: this drops its connections until clients reconnect.
-      - do: Upgrade to the latest version, since a deadlock is a bug.
-      - do: If that version also hangs in `{crash.function|the same function}`, report it with the full dump.
+      - prevent: Upgrade to the latest version, since a deadlock is a bug.
+      - prevent: If that version also hangs in `{crash.function|the same function}`, report it with the full dump.
     samples:
       match:
         - |-
@@ -288,9 +288,9 @@ signatures:
       - cause: This type of request triggers a controller bug.
         check: read the stack trace in the message.
     steps:
-      - do: Save the stack trace, and check for a newer version.
+      - repair: Save the stack trace, and check for a newer version.
         run-on: the controller's host
-      - do: If no version fixes the panic, report it with the stack trace.
+      - prevent: If no version fixes the panic, report it with the stack trace.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:170","func":"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func1.1","level":"error","msg":"panic caught by server handler: runtime error: index out of range\ngoroutine 77 [running]:","time":"2026-11-22T19:43:15.356Z"}'
@@ -313,8 +313,8 @@ signatures:
     causes:
       - This type of request triggers a controller bug, which may be fixed in a later version.
     steps:
-      - do: If the panic recurs, upgrade the controller to the latest version.
-      - do: >-
+      - repair: If the panic recurs, upgrade the controller to the latest version.
+      - check: >-
           Search the OpenZiti issues for {crash.called|the first function below the panic} to find a workaround. If
           there is no match, report the stack trace.
 
@@ -334,7 +334,7 @@ signatures:
     causes:
       - This version has a bug, which produces the same stack trace each time.
     steps:
-      - do: If the panic recurs, report it with the `error` field and any `backtrace`.
+      - prevent: If the panic recurs, report it with the `error` field and any `backtrace`.
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'

@@ -22,22 +22,22 @@ signatures:
       - cause: The value is not `standalone`, `cluster-init`, `cluster-join` or `cluster-migrate`.
         if: {text: [invalid cluster mode]}
     steps:
-      - do: Save the release's current values.
+      - repair: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
-      - do: Back up the database before the upgrade migrates it.
+      - repair: Back up the database before the upgrade migrates it.
         command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
         warning: >-
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n NAMESPACE exec
           deploy/ziti-controller -c ziti-controller -- cat FILE > copy.db`.
-      - do: >-
+      - repair: >-
           Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with that file
           instead of `--reuse-values`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
           do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
           restarts the controller and removes any cert-manager and trust-manager that chart version 1 bundled.
-      - do: After an upgrade to chart version 3, restart the controller and routers. See `chart-pki-notice`.
+      - repair: After an upgrade to chart version 3, restart the controller and routers. See `chart-pki-notice`.
 
   - id: chart-cluster-values-missing
     title: Controller Helm chart is missing a required cluster value
@@ -62,7 +62,7 @@ signatures:
       - cause: The joining member's `endpoint` is not set to the first member's HOST:PORT, without `tls:`.
         if: {text: [endpoint]}
     steps:
-      - do: Add the value to your values file and rerun the command.
+      - repair: Add the value to your values file and rerun the command.
         command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: use the first member's trust domain and never change it; a member with a different one cannot join.
 
@@ -79,15 +79,15 @@ signatures:
         check: run `helm -n NAMESPACE get values RELEASE`.
       - cause: The value has not been set yet for a new installation.
     steps:
-      - do: If the release exists, save its current values.
+      - repair: If the release exists, save its current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
-      - do: Rerun the command with that file.
+      - repair: Rerun the command with that file.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
           do not just set an arbitrary address. It would not match the certificates, and all your other values would
           be lost.
-      - do: >-
+      - repair: >-
           For a new installation, set `clientApi.advertisedHost` to the controller's permanent DNS name and rerun the
           command.
 
@@ -101,13 +101,17 @@ signatures:
       - For new installations without an existing secret, you must supply either 'zitiIdentity' # helm-charts ziti-edge-tunnel/templates/validation.yaml:7
       - You must set an enrollmentJwtSecretName, when using enrollmentJwtFromSecret # helm-charts ziti-router/templates/deployment.yaml:67
     meaning: The new tunneler or router has nothing to enroll with. Helm made no changes.
+    causes:
+      - {id: ziti-identity, if: {text: [zitiIdentity]}}
+      - {id: enrollment-jwt-secret, if: {text: [enrollmentJwtSecretName]}}
     steps:
-      - do: Create an identity and pass its JWT to the tunneler chart, along with your other values.
+      - repair: Create an identity and pass its JWT to the tunneler chart, along with your other values.
         command: ziti edge create identity {.name|a name for the identity} -o {.name|a name for the identity}.jwt && helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-edge-tunnel --set-file zitiEnrollToken={.name|a name for the identity}.jwt
-        if: {text: [zitiIdentity]}
-      - do: Store the router's JWT in a secret under the key `enrollmentJwt`, and name it in `enrollmentJwtSecretName`.
+        for: ziti-identity
+      - repair: >-
+          Store the router's JWT in a secret under the key `enrollmentJwt`, and name it in `enrollmentJwtSecretName`.
         command: kubectl -n {.namespace} create secret generic {.secret} --from-file=enrollmentJwt={.name}.jwt
-        if: {text: [enrollmentJwtSecretName]}
+        for: enrollment-jwt-secret
 
   - id: chart-listener-or-volume-not-found
     title: Helm values have a mismatched listener or certificate
@@ -129,7 +133,7 @@ signatures:
       - cause: An `altServerCerts` entry in `certManager` mode has no `mountPath`.
         if: {text: [Missing mountPath]}
     steps:
-      - do: Correct the name, address or `mountPath`, then rerun the command.
+      - repair: Correct the name, address or `mountPath`, then rerun the command.
 
   - id: chart-needs-cert-manager
     title: cert-manager or trust-manager is not installed
@@ -150,19 +154,19 @@ signatures:
       - cause: Controller chart version 1 bundled them, and upgrading to version 2 removed them.
         check: run `helm -n NAMESPACE history RELEASE`.
     steps:
-      - do: If a controller is already installed, back up its certificates and keys.
+      - repair: If a controller is already installed, back up its certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: protect this file; anyone who has it can issue valid identities.
-      - do: Add the Jetstack Helm repository.
+      - repair: Add the Jetstack Helm repository.
         command: helm repo add jetstack https://charts.jetstack.io
-      - do: Install cert-manager, unless `kubectl get deployment -A` already lists it.
+      - repair: Install cert-manager, unless `kubectl get deployment -A` already lists it.
         command: helm install cert-manager jetstack/cert-manager --namespace cert-manager --create-namespace --set crds.enabled=true --wait
-      - do: Install trust-manager if it is missing, pointing it to the controller's existing namespace.
+      - repair: Install trust-manager if it is missing, pointing it to the controller's existing namespace.
         command: helm install trust-manager jetstack/trust-manager --namespace cert-manager --set app.trust.namespace={.namespace} --wait
         warning: >-
           trust-manager is cluster-wide and reads from only one namespace. If it is already installed, changing that
           can break its other users.
-      - do: Rerun the Helm command for the controller.
+      - repair: Rerun the Helm command for the controller.
 
   - id: certificates-owned-by-nobody
     title: cert-manager install conflicts with existing CRDs
@@ -180,18 +184,18 @@ signatures:
       - cause: The cluster already runs cert-manager under another release name.
         check: run `kubectl get deployment -A | grep cert-manager`.
     steps:
-      - do: If cert-manager already runs separately from the controller chart, use it and skip the remaining steps.
-      - do: Back up all certificates and keys.
+      - repair: If cert-manager already runs separately from the controller chart, use it and skip the remaining steps.
+      - repair: Back up all certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: >-
           do not delete the CRDs; that deletes every Certificate in the cluster. Protect the backup, which contains
           private keys.
-      - do: Download the chart to get its ownership migration script.
+      - repair: Download the chart to get its ownership migration script.
         command: helm pull openziti/ziti-controller --untar
-      - do: Run the script with the names and namespaces of the new releases.
+      - repair: Run the script with the names and namespaces of the new releases.
         command: CM_NAMESPACE=cert-manager CM_RELEASE_NAME=cert-manager TM_NAMESPACE=cert-manager TM_RELEASE_NAME=trust-manager ZITI_NAMESPACE={.namespace} bash ziti-controller/files/chown-cert-manager.bash
         run-on: a host with kubectl access
-      - do: Install cert-manager and trust-manager under those names.
+      - repair: Install cert-manager and trust-manager under those names.
 
   - id: certificate-helper-not-ready
     title: cert-manager or trust-manager webhook is not responding
@@ -212,9 +216,9 @@ signatures:
       - cause: A firewall blocks the control plane from reaching the nodes, as is common in private clusters.
         confirmed-by: [context deadline exceeded, i/o timeout]
     steps:
-      - do: Wait for the deployments to become available.
+      - repair: Wait for the deployments to become available.
         command: kubectl -n cert-manager wait --for=condition=Available deployment --all --timeout=180s
-      - do: Rerun the Helm command.
+      - repair: Rerun the Helm command.
 
   - id: trusted-certificates-not-distributed
     title: Pod is waiting for the ctrl-plane-cas ConfigMap
@@ -241,16 +245,17 @@ signatures:
           references a different controller.
         check: run `kubectl get namespace --show-labels`.
     steps:
-      - do: Check the status of the Bundle. If trust-manager is not installed, see `chart-needs-cert-manager`.
+      - check: Check the status of the Bundle. If trust-manager is not installed, see `chart-needs-cert-manager`.
         command: kubectl describe bundles.trust.cert-manager.io
-      - do: If the trust namespace is wrong, correct it, keeping the chart version shown by `helm -n cert-manager list`.
+      - repair: >-
+          If the trust namespace is wrong, correct it, keeping the chart version shown by `helm -n cert-manager list`.
         command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the chart version} --reuse-values --set app.trust.namespace={.namespace}
         warning: >-
           trust-manager reads from only one namespace, so other bundles with sources in the old one will stop
           updating.
-      - do: If the namespace label is missing, add it.
+      - repair: If the namespace label is missing, add it.
         command: kubectl label namespace {.other-namespace} {.key}={.value}
-      - do: Wait up to two minutes for the pod to start.
+      - repair: Wait up to two minutes for the pod to start.
         command: kubectl -n {.namespace} get pods -w
 
   - id: trust-source-not-found
@@ -272,11 +277,11 @@ signatures:
       - cause: cert-manager has not issued the certificate yet.
         check: run `kubectl -n NAMESPACE get certificate`.
     steps:
-      - do: >-
+      - check: >-
           Compare the trust namespace with the controller's. If they differ, see
           `trusted-certificates-not-distributed`.
         command: kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace; kubectl get secret -A | grep edge-signer-secret
-      - do: If they match, find out why the certificate is not ready.
+      - check: If they match, find out why the certificate is not ready.
         command: kubectl -n {.namespace} describe certificate ziti-controller-edge-signer-cert
 
   - id: certificate-secret-not-there
@@ -299,9 +304,9 @@ signatures:
       - cause: The secret was deleted.
         check: cert-manager recreates it automatically.
     steps:
-      - do: Find the certificates that are not ready.
+      - check: Find the certificates that are not ready.
         command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate {.name}
-      - do: Check the cert-manager pods, and fix any that are not running.
+      - check: Check the cert-manager pods, and fix any that are not running.
         command: kubectl -n cert-manager get pods
         warning: >-
           do not delete secrets to start over. Without `edge-root-secret` or `edge-signer-secret`, enrolled routers
@@ -328,12 +333,13 @@ signatures:
         check: run `kubectl get issuer -A`.
       - cause: The root or signer secret was deleted.
         check: run `kubectl -n NAMESPACE get secret | grep edge`.
+      - {id: issuer-not-found, if: {text: ['"Issuer" not found']}}
     steps:
-      - do: Find out which issuer is not ready and why.
+      - investigate: Find out which issuer is not ready and why.
         command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer {.name}
-      - do: If this is a joining member, install it in the namespace of the first member's Issuer.
-        if: {text: ['"Issuer" not found']}
-      - do: >-
+      - repair: If this is a joining member, install it in the namespace of the first member's Issuer.
+        for: issuer-not-found
+      - repair: >-
           If a secret was deleted, extract only that secret from your backup, remove `uid` and `resourceVersion`, and
           apply it.
         command: kubectl -n {.namespace} apply -f {.one-secret|one of the secrets}.yaml
@@ -363,11 +369,11 @@ signatures:
       Chart version 3 uses a single root CA and prints this on every install or upgrade. After upgrading from version
       2, restart the controller and routers once to load the new certificates.
     steps:
-      - do: If you upgraded from chart version 2, wait for the new certificate.
+      - repair: If you upgraded from chart version 2, wait for the new certificate.
         command: kubectl -n {.namespace} wait certificate.cert-manager.io ziti-controller-web-identity-cert --for condition=Ready=True --timeout 120s
-      - do: Restart the controller and routers.
+      - repair: Restart the controller and routers.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller ziti-router
         warning: this drops connections through the routers until clients reconnect.
         impact: stop
-      - do: Keep the old PKI resources at least until every router and client has reconnected.
+      - repair: Keep the old PKI resources at least until every router and client has reconnected.
         warning: deleting their secrets prevents a rollback to chart version 2.

@@ -18,14 +18,15 @@ signatures:
       - cause: Another operator is updating the release.
         check: ask your team.
     steps:
-      - do: Check how long the last revision has been pending. If it is only a few minutes, wait.
+      - check: Check how long the last revision has been pending. If it is only a few minutes, wait.
         command: helm -n {.namespace} history {.release|the Helm release}
-      - do: If the revision is stuck, delete its release secret, replacing N with the revision number.
+      - repair: If the revision is stuck, delete its release secret, replacing N with the revision number.
         command: kubectl -n {.namespace} delete secret sh.helm.release.v1.{.release|the Helm release}.vN
         warning: >-
           delete only the last revision, and only if it is pending. Never run `helm uninstall`; it also deletes the
           volume with the database and all identities.
-      - do: Rerun the Helm command with the same values.
+        risky: true # REVIEW
+      - repair: Rerun the Helm command with the same values.
         warning: avoid `helm rollback`; an older controller cannot open a database that the newer one has migrated.
 
   - id: helm-gave-up-waiting
@@ -47,9 +48,9 @@ signatures:
       - cause: An image pull or database migration is taking longer than the timeout.
         check: the pods become ready shortly afterward.
     steps:
-      - do: Find the pod that is not ready and read its events.
+      - check: Find the pod that is not ready and read its events.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} describe pod {.pod} | tail -20
-      - do: Rerun the Helm command once all pods are ready, so that the release is marked as deployed.
+      - repair: Rerun the Helm command once all pods are ready, so that the release is marked as deployed.
         warning: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: helm-rolled-back-by-itself
@@ -69,14 +70,15 @@ signatures:
       - cause: Kubernetes rejected a resource, or a hook failed.
         check: read the rest of the error.
     steps:
-      - do: If this was an upgrade, check that the rolled-back controller is running.
+      - check: If this was an upgrade, check that the rolled-back controller is running.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
-      - do: >-
+      - repair: >-
           If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
           readiness failure.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the volume or the database. See `older-program-on-newer-database`.
-      - do: Otherwise, fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.
+      - repair: >-
+          Otherwise, fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.
 
   - id: helm-name-in-use
     title: Helm release name is already in use
@@ -87,7 +89,8 @@ signatures:
       - cannot re-use a name that is still in use # helm 3.17 pkg/action/install.go:547
     meaning: '`helm install` made no changes because the release exists, possibly from a failed attempt.'
     steps:
-      - do: If the release is your own earlier attempt, upgrade it with the same values. Otherwise, choose another name.
+      - prevent: >-
+          If the release is your own earlier attempt, upgrade it with the same values. Otherwise, choose another name.
         command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: >-
           this replaces all of the release's values. Never run `helm uninstall` to fix this; it also deletes the volume
@@ -105,23 +108,25 @@ signatures:
       The command could not connect to its server. `kubectl`, `helm` and older `ziti` CLIs share this wording, so
       identify the server by its port.
     causes:
-      - cause: '`kubectl` or `helm` has no kubeconfig, which is common with `sudo` or k3s.'
+      - id: localhost-8080
+        cause: '`kubectl` or `helm` has no kubeconfig, which is common with `sudo` or k3s.'
         check: run `echo $KUBECONFIG; ls ~/.kube/config`.
         if: {text: ['localhost:8080']}
-      - cause: The controller is down or listening on a different address; `localhost` may resolve to `::1`.
+      - id: 1280-2
+        cause: The controller is down or listening on a different address; `localhost` may resolve to `::1`.
         check: run `sudo ss -ltnp 'sport = :1280'`.
         if: {text: [':1280']}
       - cause: The Kubernetes cluster or the controller is down, or requires a VPN.
     steps:
-      - do: Set `KUBECONFIG` to your kubeconfig file. The path shown is for k3s.
+      - repair: Set `KUBECONFIG` to your kubeconfig file. The path shown is for k3s.
         command: export KUBECONFIG=/etc/rancher/k3s/k3s.yaml
         run-on: the k3s host, as root
-        if: {text: ['localhost:8080']}
-      - do: Check that the controller is listening, and on which address.
+        for: localhost-8080
+      - check: Check that the controller is listening, and on which address.
         command: '@show-port 1280'
         run-on: the controller's host
-        if: {text: [':1280']}
-      - do: If the command was `kubectl` or `helm`, check its current context.
+        for: 1280-2
+      - check: If the command was `kubectl` or `helm`, check its current context.
         command: kubectl config current-context; kubectl get nodes
 
   - id: helm-hook-failed
@@ -141,9 +146,9 @@ signatures:
       - cause: The hook's image cannot be pulled.
         check: run `kubectl -n NAMESPACE get pods`.
     steps:
-      - do: Back up the secrets, which may still hold the identity.
+      - repair: Back up the secrets, which may still hold the identity.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: protect this file; it contains private keys.
-      - do: Read the hook job's log.
+      - check: Read the hook job's log.
         command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers --ignore-errors
-      - do: Fix the error and rerun the upgrade.
+      - repair: Fix the error and rerun the upgrade.

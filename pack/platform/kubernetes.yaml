@@ -17,9 +17,9 @@ signatures:
       - cause: The `persistence` values changed, or the values file was omitted.
         check: run `helm -n NAMESPACE get values RELEASE`.
     steps:
-      - do: List the current PVC settings.
+      - check: List the current PVC settings.
         command: kubectl -n {.namespace} get pvc -o wide
-      - do: Set `persistence` (`pvc` for the tunneler) to match them, and rerun the upgrade.
+      - repair: Set `persistence` (`pvc` for the tunneler) to match them, and rerun the upgrade.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the PVC; you would lose the database and all identities.
 
@@ -41,11 +41,11 @@ signatures:
       - cause: The container runs out of memory.
         check: the pod description shows `OOMKilled`.
     steps:
-      - do: Read the previous container's log.
+      - check: Read the previous container's log.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
-      - do: If the log is empty, check the termination reason.
+      - check: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
-      - do: Restart the deployment once the cause is fixed, to skip the backoff.
+      - repair: Restart the deployment once the cause is fixed, to skip the backoff.
         command: kubectl -n {.namespace} rollout restart deployment {.deployment|the deployment name}
         warning: do not delete the pod's PVC; its data would be lost.
 
@@ -70,12 +70,13 @@ signatures:
       - cause: The registry is reached through the `ziti-edge-tunnel` pod that is being replaced.
         check: the registry is an OpenZiti service.
     steps:
-      - do: Read the pull error in the pod's events.
+      - check: Read the pull error in the pod's events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -20
-      - do: If `image.tag` is wrong, correct or remove it and upgrade.
+      - repair: If `image.tag` is wrong, correct or remove it and upgrade.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: do not downgrade a controller; an older version cannot open the newer database.
-      - do: If the registry is reachable only through the tunneler, load the image onto the node manually or roll back.
+      - repair: >-
+          If the registry is reachable only through the tunneler, load the image onto the node manually or roll back.
         command: helm -n {.namespace} rollback {.release|the Helm release}
         warning: roll back only the tunneler's release; a rolled-back controller may not open its database.
 
@@ -96,9 +97,9 @@ signatures:
       - cause: The process is leaking memory.
         check: track `kubectl top pod` over several days.
     steps:
-      - do: Compare the pod's memory use with its limit.
+      - check: Compare the pod's memory use with its limit.
         command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits; kubectl -n {.namespace} top pod {.pod}
-      - do: Raise or remove `resources.limits.memory`, then upgrade the release.
+      - prevent: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
     see-also: For a Docker container, see `container-killed-for-memory`.
@@ -134,14 +135,15 @@ signatures:
       - cause: The storage provider is out of capacity.
         check: read the PVC's events.
     steps:
-      - do: Find out why provisioning failed.
+      - investigate: Find out why provisioning failed.
         command: kubectl get storageclass; kubectl -n {.namespace} get pvc; kubectl -n {.namespace} describe pvc
-      - do: >-
+      - repair: >-
           If this is a new installation, set `persistence.storageClass` (`pvc.storageClass` for the tunneler), delete
           the unbound PVC and upgrade.
         command: kubectl -n {.namespace} delete pvc {.name}
         warning: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
-      - do: >-
+        risky: true # REVIEW
+      - repair: >-
           If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
           `secret.existingSecretName`, which disables certificate renewal.
 
@@ -174,12 +176,12 @@ signatures:
       - cause: An older router chart starts the new pod before stopping the old one.
         check: run `kubectl -n NAMESPACE get deploy NAME -o yaml | grep -A3 strategy`.
     steps:
-      - do: Find the old pod and its node.
+      - check: Find the old pod and its node.
         command: kubectl -n {.namespace} get pods -o wide; kubectl get nodes
-      - do: If the old pod is still running, scale its deployment to 0 and back. A deleted pod would be recreated.
+      - repair: If the old pod is still running, scale its deployment to 0 and back. A deleted pod would be recreated.
         command: kubectl -n {.namespace} scale --replicas=0 deployment/{.deployment|the deployment name} && kubectl -n {.namespace} wait --for=delete pod/{.old-pod} --timeout=120s; kubectl -n {.namespace} scale --replicas=1 deployment/{.deployment|the deployment name}
         warning: this drops connections through that pod.
-      - do: If its node is down, confirm that the node is powered off, then force-delete the pod.
+      - check: If its node is down, confirm that the node is powered off, then force-delete the pod.
         command: kubectl -n {.namespace} delete pod {.old-pod} --force --grace-period=0
         warning: >-
           do not force-delete if the node may only be partitioned; two controllers could write to the same database
@@ -211,9 +213,9 @@ signatures:
         check: run `kubectl describe node NODE | grep Taint`.
         if: {text: [untolerated taint]}
     steps:
-      - do: Read the pod's scheduling events.
+      - check: Read the pod's scheduling events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -10
-      - do: Free capacity, restore the missing node, or adjust `resources`, `nodeSelector` or `tolerations`.
+      - repair: Free capacity, restore the missing node, or adjust `resources`, `nodeSelector` or `tolerations`.
         warning: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
 
   - id: secret-lacks-a-key
@@ -225,25 +227,26 @@ signatures:
       - couldn't find key %s in Secret %s # kubernetes 1.31
     meaning: The secret exists but does not contain the key that the pod references, so the container cannot start.
     causes:
-      - cause: A custom admin secret does not use the keys `admin-user` and `admin-password`.
+      - id: admin-user
+        cause: A custom admin secret does not use the keys `admin-user` and `admin-password`.
         check: run `kubectl -n NAMESPACE describe secret NAME`.
         if: {text: [admin-user, admin-password]}
       - cause: A custom router enrollment secret does not use the key `enrollmentJwt`.
         check: list the secret's keys.
         if: {text: [enrollmentJwt]}
     steps:
-      - do: List the secret's keys, to compare them with the one in the error.
+      - check: List the secret's keys, to compare them with the one in the error.
         command: kubectl -n {.namespace} describe secret {.name}
-      - do: >-
+      - repair: >-
           If it is the controller's admin secret, recreate it with the correct keys. The pod then starts automatically.
         command: kubectl -n {.namespace} create secret generic {.name} --from-literal=admin-user=admin --from-literal=admin-password={.password} --dry-run=client -o yaml | kubectl apply -f -
         warning: >-
           use the controller's current password, because changing the secret does not change it. The command leaves
           the password in your shell history.
-        if: {text: [admin-user, admin-password]}
-      - do: Add the value, base64-encoded, under the key that the error names.
+        for: admin-user
+      - repair: Add the value, base64-encoded, under the key that the error names.
         command: kubectl -n {.namespace} edit secret {.name}
-        if: {not-text: [admin-user, admin-password]}
+        for: not admin-user
 
   - id: pod-forbidden-by-policy
     title: Pod violates the namespace's PodSecurity policy
@@ -263,13 +266,14 @@ signatures:
       - cause: The namespace enforces the `baseline` or `restricted` level.
         check: run `kubectl get namespace NAMESPACE --show-labels`.
     steps:
-      - do: If the pod is `ziti-edge-tunnel`, put it in a dedicated namespace and label that `privileged`.
+      - repair: If the pod is `ziti-edge-tunnel`, put it in a dedicated namespace and label that `privileged`.
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
         warning: any pod in this namespace can then take over its node, so run nothing else there.
-      - do: >-
+      - repair: >-
           If you only host services, use the `ziti-host` chart, which needs no network privileges. At the `restricted`
           level, supply an enrolled identity with `secret.existingSecretName` to omit its root init container.
-      - do: For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
+      - repair: >-
+          For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
 
   - id: node-port-taken
     title: Kubernetes NodePort is already allocated
@@ -284,9 +288,9 @@ signatures:
       - cause: The port belongs to another release, or one that was not fully removed.
         check: run `kubectl get svc -A | grep PORT`.
     steps:
-      - do: Find the Service that uses the port.
+      - check: Find the Service that uses the port.
         command: kubectl get svc -A | grep -w {.port}
-      - do: Choose a different port in the new release's values.
+      - repair: Choose a different port in the new release's values.
         warning: do not change the Service that clients and routers already use; they would lose connectivity.
 
   - id: node-out-of-resources
@@ -305,9 +309,9 @@ signatures:
         check: run `kubectl top node`.
         if: {text: [memory]}
     steps:
-      - do: Check that a replacement pod is running.
+      - check: Check that a replacement pod is running.
         command: kubectl -n {.namespace} get pods -o wide
-      - do: Free resources on the node, or reserve them with `resources.requests`.
+      - repair: Free resources on the node, or reserve them with `resources.requests`.
 
   - id: pod-restarted-by-health-check
     title: Container failed its liveness probe
@@ -330,9 +334,9 @@ signatures:
         check: run `kubectl -n NAMESPACE logs POD --previous`.
         if: {text: [no processes found]}
     steps:
-      - do: If the container was restarted, read its previous log.
+      - check: If the container was restarted, read its previous log.
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
-      - do: >-
+      - prevent: >-
           If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
           `resources.limits.cpu`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
@@ -348,9 +352,9 @@ signatures:
       - 'Startup probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
     meaning: The probe runs `ziti agent` in the container, where the process had exited or had not started yet.
     steps:
-      - do: Check whether the pod has become ready.
+      - check: Check whether the pod has become ready.
         command: kubectl -n {.namespace} get pod {.pod}
-      - do: If it has not, read the log of the container's last run. Omit `--previous` if it has never restarted.
+      - check: If it has not, read the log of the container's last run. Omit `--previous` if it has never restarted.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
     samples:
       match: ['{"level":"warning","msg":"Readiness probe failed: Error: no processes found matching filter"}']
@@ -366,9 +370,9 @@ signatures:
       - 'Unable to attach or mount volumes: %s' # kubernetes 1.31
     meaning: Kubernetes starts a pod's containers only once all of its volumes are mounted.
     steps:
-      - do: Check that the Secret, ConfigMap or claim that the event names exists in the pod's namespace.
+      - check: Check that the Secret, ConfigMap or claim that the event names exists in the pod's namespace.
         command: kubectl -n {.namespace} get secret,configmap,pvc
-      - do: Create the missing object, or correct its name in the Helm values. Kubernetes retries the mount.
+      - repair: Create the missing object, or correct its name in the Helm values. Kubernetes retries the mount.
     samples:
       match: ['{"level":"warning","msg":"MountVolume.SetUp failed for volume \"identity\" : secret \"router-identity\" not found"}']
 
@@ -381,9 +385,9 @@ signatures:
       - 'Failed to create pod sandbox: %s' # kubernetes 1.31
     meaning: The node's container runtime or network plugin failed before any of the pod's containers could start.
     steps:
-      - do: Find the node that the pod is scheduled on.
+      - check: Find the node that the pod is scheduled on.
         command: kubectl -n {.namespace} get pod {.pod} -o wide
-      - do: Check that the network plugin's pod is running on that node.
+      - check: Check that the network plugin's pod is running on that node.
         command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
     samples:
       match: ['{"level":"warning","msg":"Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox"}']
@@ -410,13 +414,13 @@ signatures:
       - cause: The controller's in-cluster hostname does not resolve.
         check: the admin login times out even with the correct password.
     steps:
-      - do: Read the `cluster-init` container's log.
+      - check: Read the `cluster-init` container's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
-      - do: If it failed, restart the pod to rerun the remaining steps.
+      - repair: If it failed, restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
-      - do: >-
+      - repair: >-
           If the password is wrong, restore it in the secret, base64-encoded (`printf %s PASSWORD | base64`), and
           restart the pod.
         command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
@@ -443,7 +447,7 @@ signatures:
       - cause: The controller is in a crash loop.
         check: '`kubectl -n NAMESPACE get pods` shows many restarts.'
     steps:
-      - do: Read the end of the controller's log.
+      - check: Read the end of the controller's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
 
   - id: controller-pod-makes-new-database
@@ -469,20 +473,20 @@ signatures:
       - cause: '`persistence.enabled` is false, so data is lost with each pod.'
         check: run `helm -n NAMESPACE get values RELEASE -a | grep -A3 persistence`.
     steps:
-      - do: If a network existed before, stop the controller to prevent writes to the empty database.
+      - repair: If a network existed before, stop the controller to prevent writes to the empty database.
         command: kubectl -n {.namespace} scale deployment ziti-controller --replicas=0
         impact: stop
-      - do: If switching to `cluster-init` caused this, find the last revision before the switch.
+      - check: If switching to `cluster-init` caused this, find the last revision before the switch.
         command: helm -n {.namespace} history {.release|the Helm release}
-      - do: Roll back to that revision to use the old database.
+      - repair: Roll back to that revision to use the old database.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
         warning: >-
           anything created in the new database is not carried over. To migrate later, move /persistent/raft aside and
           use `cluster.mode: cluster-migrate`, or the old data will not be imported.
-      - do: If the mode did not change, look for the old volume. A Released volume still has its data.
+      - check: If the mode did not change, look for the old volume. A Released volume still has its data.
         command: kubectl get pv; kubectl get pvc -A
         warning: do not delete any PV or PVC; it may hold the only copy of the data.
-      - do: >-
+      - repair: >-
           Set `persistence.existingClaim` to the PVC with the data, and upgrade. For a Released volume, first remove
           its `claimRef` and create a PVC that names it in `volumeName`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
@@ -530,7 +534,8 @@ signatures:
       - cause: The two controllers have certificates from different root CAs.
         check: the error mentions `x509` or `bad certificate`.
     steps:
-      - do: Correct the cause that the error names, then run the command again. In Kubernetes, restart the pod instead.
+      - repair: >-
+          Correct the cause that the error names, then run the command again. In Kubernetes, restart the pod instead.
         warning: do not initialize the joining controller; that would bootstrap a second cluster.
     samples:
       match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
@@ -551,23 +556,25 @@ signatures:
       - cause: The controller in the job exited with an error.
         check: read the job's log.
     steps:
-      - do: Read the migration job's log. If a different job failed, read its log instead and stop here.
+      - check: Read the migration job's log. If a different job failed, read its log instead and stop here.
         command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
-      - do: Find the last standalone revision and its chart version, if you need to restore service now.
+      - check: Find the last standalone revision and its chart version, if you need to restore service now.
         command: helm -n {.namespace} history {.release|the Helm release}
-      - do: Roll back to that revision.
+      - repair: Roll back to that revision.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
         warning: >-
           roll back only to the same chart version, because an older controller may not open the database. Do not roll
           back after running as `cluster-init`; later changes would be lost.
-      - do: >-
+      - repair: >-
           To retry instead of rolling back, move the failed attempt's data directory aside, or the old data will not be
           imported.
         command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
         warning: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
-      - do: Delete the job and rerun the upgrade with `cluster-migrate`.
+      - repair: Delete the job and rerun the upgrade with `cluster-migrate`.
         command: kubectl -n {.namespace} delete job ziti-controller-migrate
         warning: delete only the job, not the PVC, which holds the database.
+        risky: true # REVIEW
+        for: any
 
   - id: tunneler-pod-without-dbus
     title: Tunneler pod cannot mount the node's D-Bus socket
@@ -585,9 +592,10 @@ signatures:
       - cause: The node keeps the socket at a different path.
         check: run `ls -la /run/dbus/ /var/run/dbus/` on the node.
     steps:
-      - do: If the node has the socket at a different path, such as /run/dbus/system_bus_socket, set that path.
+      - repair: If the node has the socket at a different path, such as /run/dbus/system_bus_socket, set that path.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
-      - do: If the node has no D-Bus, set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
+      - repair: >-
+          If the node has no D-Bus, set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
 
   - id: miniziti-name-not-found
     title: miniziti hostnames do not resolve
@@ -608,8 +616,8 @@ signatures:
         check: read the address pools that the script prints next.
         if: {text: [still pending]}
     steps:
-      - do: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
+      - repair: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
         command: minikube --profile miniziti tunnel
         run-on: this host
-      - do: If the error names a hostname and an IP address, add them to the hosts file. Then rerun the script.
+      - repair: If the error names a hostname and an IP address, add them to the hosts file. Then rerun the script.
         run-on: this host

@@ -18,7 +18,8 @@ signatures:
         - {field: msg, regex: '(?:loading shared library|Library not loaded:) ([^\s:]+)'}
     meaning: The program or the SDK's native library needs {library|a library}, which the dynamic loader could not load.
     steps:
-      - do: Install the system package that provides {library|the missing library}. In a container, add it to the image.
+      - repair: >-
+          Install the system package that provides {library|the missing library}. In a container, add it to the image.
 
   - id: shared-library-too-old
     title: 'Process cannot start: the C library (glibc) is too old'
@@ -33,7 +34,7 @@ signatures:
       The program was built against {needed|a library version}, which the system or container image does not
       have.
     steps:
-      - do: >-
+      - repair: >-
           In a container, use a different image tag. On a host, install the package for this distribution, or move to a
           newer system.
 
@@ -51,7 +52,7 @@ signatures:
         if: {text: [Error relocating]}
       - cause: The installed library is older than the one that the program was built against.
     steps:
-      - do: Install the build for this distribution and release. In a container, use a matching base image.
+      - repair: Install the build for this distribution and release. In a container, use a matching base image.
     samples:
       match:
         - '{"level":"error","msg":"Error relocating /usr/local/lib/libziti.so: __strftime_chk: symbol not found","time":"2026-11-22T20:02:53.424Z"}'
@@ -68,14 +69,15 @@ signatures:
       - 'YAML parse error on %s/templates/%s: %s' # helm 3
     meaning: Helm stopped with an error. If it had begun to apply the release, that may be incomplete.
     causes:
-      - cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.
+      - id: yaml-parse-error
+        cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.
         if: {text: [YAML parse error on]}
     steps:
-      - do: Run the same command with `helm template --debug`, and read the line that the error names.
-        if: {text: [YAML parse error on]}
-      - do: If your values are not at fault, use another version of the chart.
-        if: {text: [YAML parse error on]}
-      - do: Check the state of the release.
+      - repair: Run the same command with `helm template --debug`, and read the line that the error names.
+        for: yaml-parse-error
+      - repair: If your values are not at fault, use another version of the chart.
+        for: yaml-parse-error
+      - check: Check the state of the release.
         command: helm list --all-namespaces --deployed --failed --pending
-      - do: Check the recent events in the release's namespace.
+      - check: Check the recent events in the release's namespace.
         command: kubectl -n {.namespace|the namespace of the release} get events --sort-by=.lastTimestamp

@@ -38,10 +38,9 @@ signatures:
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
     steps:
-      - do: Start the process if it has not restarted automatically.
-        finds: recovery
-      - do: Upgrade to the latest version.
-      - do: If that version also aborts, report the message and the log lines before it.
+      - repair: Start the process if it has not restarted automatically.
+      - prevent: Upgrade to the latest version.
+      - prevent: If that version also aborts, report the message and the log lines before it.
     samples:
       match:
         - '{"level":"error","msg":"crypto/mem.c:77: OpenSSL internal error: refcount error"}'
@@ -59,8 +58,8 @@ signatures:
     causes:
       - cause: The app hit a bug, which may be fixed in a later version.
     steps:
-      - do: Update the app, and open it again.
-      - do: If it still crashes, save the stack trace for a bug report.
+      - repair: Update the app, and open it again.
+      - repair: If it still crashes, save the stack trace for a bug report.
         command: adb logcat -b crash -d
         run-on: a computer that is connected to the device
     samples:

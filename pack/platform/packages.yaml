@@ -19,10 +19,10 @@ signatures:
       The first 2.x upgrade moves /var/lib/private/ziti-controller (or ziti-router) to /var/lib, assigns it to a
       static user and updates config.yml. Your own scripts and backups are not updated.
     steps:
-      - do: Search for remaining references to the old directory.
+      - check: Search for remaining references to the old directory.
         command: sudo grep -rIl /var/lib/private/ziti /etc /opt/openziti /usr/local 2>/dev/null
         run-on: the host
-      - do: Remove the directory containing MIGRATED.txt before any downgrade to a 1.x package.
+      - repair: Remove the directory containing MIGRATED.txt before any downgrade to a 1.x package.
         run-on: the host
 
   - id: package-data-owner-not-changed
@@ -40,13 +40,13 @@ signatures:
       - cause: The data is on a read-only or network file system that does not allow `chown`.
         check: run `findmnt -T /var/lib/ziti-controller`.
     steps:
-      - do: Rerun the package's setup to create the user if it is missing. With RPM, use `dnf reinstall` instead.
+      - repair: Rerun the package's setup to create the user if it is missing. With RPM, use `dnf reinstall` instead.
         command: sudo dpkg --configure -a
         run-on: the host
         warning: >-
           decline if prompted to configure the service, and locate the existing data first; setup would create a new
           network.
-      - do: >-
+      - repair: >-
           Once the file system allows it, make the service user the owner of the data and start the service. For a
           router, replace `controller` with `router`.
         command: 'sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && @start ziti-controller'
@@ -69,13 +69,13 @@ signatures:
           new package changes it too.
         check: the preceding output names the file.
     steps:
-      - do: Finish the upgrade, keeping your versions of the files.
+      - repair: Finish the upgrade, keeping your versions of the files.
         command: sudo dpkg --force-confdef --force-confold --configure -a
         run-on: the host
-      - do: Check that the service is running.
+      - check: Check that the service is running.
         command: systemctl status ziti-controller ziti-router
         run-on: the host
-      - do: Compare each modified file with its `.dpkg-dist` counterpart.
+      - check: Compare each modified file with its `.dpkg-dist` counterpart.
         command: ls -l /opt/openziti/etc/*/*.dpkg-dist /etc/systemd/system/ziti-*.service.d/*.dpkg-dist
         run-on: the host
     see-also: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
@@ -96,7 +96,7 @@ signatures:
       - cause: The script hit an error, shown just before this message.
         check: 'look for `ERROR: could not stop …`, `chown: invalid user` or a full disk.'
     steps:
-      - do: >-
+      - repair: >-
           If the output shows that the service could not be stopped, stop it manually. For a router, replace
           `controller` with `router`.
         command: '@stop ziti-controller'
@@ -104,10 +104,10 @@ signatures:
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
         member: '{.another}'
-      - do: Rerun the package configuration.
+      - repair: Rerun the package configuration.
         command: sudo dpkg --configure -a
         run-on: the host
-      - do: Start the service and check its status. For the other packages, use `ziti-router` or `ziti-edge-tunnel`.
+      - repair: Start the service and check its status. For the other packages, use `ziti-router` or `ziti-edge-tunnel`.
         command: '@start ziti-controller; @status ziti-controller'
         run-on: the host
     see-also: The same failure causes `Failed to determine user credentials` at the next startup.
@@ -125,10 +125,12 @@ signatures:
         check: run `ls -l /usr/share/keyrings/openziti.gpg`.
       - cause: The repository's signing key has changed.
     steps:
-      - do: Download the current signing key.
+      - repair: Download the current signing key.
         command: '@curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg'
         run-on: the host
-      - do: Update the package lists.
+        risky: true # REVIEW
+        for: any
+      - repair: Update the package lists.
         command: sudo apt-get update
         run-on: the host
         warning: do not bypass verification with `trusted=yes`; anyone on the network path could then supply packages.
@@ -146,14 +148,14 @@ signatures:
       - cause: The install script added one entry, and the other was added manually or from the zrok instructions.
         check: run `grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list`.
     steps:
-      - do: Find both entries.
+      - check: Find both entries.
         command: grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list
         run-on: the host
-      - do: Move the file that does not use /usr/share/keyrings/openziti.gpg out of the directory.
+      - repair: Move the file that does not use /usr/share/keyrings/openziti.gpg out of the directory.
         command: sudo mv /etc/apt/sources.list.d/{.file|the file with the entry} /root/
         run-on: the host
         warning: do not move a file that lists other repositories; they would stop receiving updates.
-      - do: Update the package lists.
+      - repair: Update the package lists.
         command: sudo apt-get update
         run-on: the host
 
@@ -173,17 +175,18 @@ signatures:
         check: run `ls /etc/apt/sources.list.d/`.
       - cause: The package is not built for this architecture.
         check: run `dpkg --print-architecture`.
+      - {id: package-ziti-edge, if: {text: [package ziti-edge-tunnel]}}
     steps:
-      - do: Run the install script to add the repository and install the package.
+      - repair: Run the install script to add the repository and install the package.
         command: '@curl -sS https://get.openziti.io/install.bash | sudo bash -s {package|the package that apt could not locate}'
         run-on: the host
-        if: {not-text: [package ziti-edge-tunnel]}
-      - do: >-
+        for: not package-ziti-edge
+      - repair: >-
           On Ubuntu, run the tunneler's install script. On Debian, add its repository with an Ubuntu suite such as
           `jammy`; the `debian` suite is for the other packages.
         command: '@curl -sSLf https://get.openziti.io/tun/scripts/install-ubuntu.bash | bash'
         run-on: the host
-        if: {text: [package ziti-edge-tunnel]}
+        for: package-ziti-edge
 
   - id: install-script-refuses
     title: OpenZiti install script failed its prerequisite checks
@@ -198,25 +201,28 @@ signatures:
       - 'ERROR: No arguments provided. Please provide a space-separated list of packages' # dist/dist-packages/linux/install.bash
     meaning: The script exited without installing anything.
     causes:
-      - cause: The distribution is not in the Debian or Red Hat family.
+      - id: unsupported-linux-distribution
+        cause: The distribution is not in the Debian or Red Hat family.
         check: run `cat /etc/os-release`.
         if: {text: [Unsupported Linux distribution family, No package manager found]}
-      - cause: The system is missing `gpg`, or both `curl` and `wget`.
+      - id: no-gnu-pg
+        cause: The system is missing `gpg`, or both `curl` and `wget`.
         if: {text: [No GnuPG CLI found, No http client found]}
-      - cause: No package name was given.
+      - id: no-arguments-provided
+        cause: No package name was given.
         if: {text: [No arguments provided]}
     steps:
-      - do: Install the missing tools and rerun the script.
+      - repair: Install the missing tools and rerun the script.
         command: sudo apt-get install -y gnupg curl
         run-on: the host
-        if: {text: [No GnuPG CLI found, No http client found]}
-      - do: Pass the package name as an argument.
+        for: no-gnu-pg
+      - repair: Pass the package name as an argument.
         command: '@curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti'
         run-on: the host
-        if: {text: [No arguments provided]}
-      - do: Use the container images or release binaries on this distribution.
+        for: no-arguments-provided
+      - repair: Use the container images or release binaries on this distribution.
         run-on: the host
-        if: {text: [Unsupported Linux distribution family, No package manager found]}
+        for: unsupported-linux-distribution
 
   - id: tunneler-package-needs-restart
     title: Tunneler needs a restart to finish its upgrade
@@ -228,13 +234,13 @@ signatures:
       - Completed configuration of ziti-edge-tunnel # package/deb/postinst.in
     meaning: On Debian and Ubuntu, the package leaves the old version running to avoid dropping connections.
     steps:
-      - do: Restart the tunneler at a quiet time.
+      - repair: Restart the tunneler at a quiet time.
         command: '@restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
           this drops all OpenZiti connections on the host. If your own session uses OpenZiti, you are locked out
           unless the new version starts.
-      - do: Check the tunneler's status and version.
+      - check: Check the tunneler's status and version.
         command: '@status ziti-edge-tunnel; @tunneler version'
         run-on: the client
     see-also: On Red Hat and Fedora, the upgrade restarts the service.
@@ -263,20 +269,22 @@ signatures:
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
     meaning: That identity was not enrolled. Other identities are unaffected.
     causes:
-      - cause: The file was copied as root, and the tunneler's user cannot read it.
+      - id: unreadable
+        cause: The file was copied as root, and the tunneler's user cannot read it.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
         if: {text: [unreadable]}
-      - cause: The file is empty.
+      - id: skipping-empty
+        cause: The file is empty.
         if: {text: [skipping empty]}
     steps:
-      - do: Make `ziti` the owner of the JWT file, and restart the tunneler.
+      - repair: Make `ziti` the owner of the JWT file, and restart the tunneler.
         command: 'sudo chown ziti:ziti /opt/openziti/etc/identities/{.file|the token file without .jwt}.jwt && @restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
           the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
           cat FILE.jwt)" --identity NAME`.
-        if: {text: [unreadable]}
-      - do: Download the identity's JWT again and add it to the running tunneler.
+        for: unreadable
+      - repair: Download the identity's JWT again and add it to the running tunneler.
         command: '@tunneler add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}'
         run-on: the client
-        if: {text: [skipping empty]}
+        for: skipping-empty

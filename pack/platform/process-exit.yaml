@@ -25,12 +25,11 @@ signatures:
       - cause: The process hit a bug, which may be fixed in a later version.
       - cause: An identity file is corrupt or was copied from another host, if the crash recurs at every startup.
     steps:
-      - do: Check whether the process has restarted, and start it if not.
+      - check: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: the affected host
-        finds: recovery
-      - do: If the crash recurs, upgrade to the latest version.
-      - do: If the latest version also crashes, save the stack trace for a bug report.
+      - repair: If the crash recurs, upgrade to the latest version.
+      - repair: If the latest version also crashes, save the stack trace for a bug report.
         command: sudo coredumpctl info -1
         run-on: the affected host
 
@@ -239,16 +238,16 @@ signatures:
       - cause: The controller is deadlocked.
         check: '`consecutiveFails` keeps increasing.'
     steps:
-      - do: Check whether `consecutiveFails` is increasing.
+      - investigate: Check whether `consecutiveFails` is increasing.
         command: "@log-recent ziti-controller 1h | grep 'watchdog interval'"
         run-on: the controller's host
-      - do: Check for high load, a full disk or a recent suspend.
+      - check: Check for high load, a full disk or a recent suspend.
         command: uptime; df -h
         run-on: the controller's host
-      - do: If the count keeps increasing, save a goroutine dump for a bug report. The third failure also logs one.
+      - repair: If the count keeps increasing, save a goroutine dump for a bug report. The third failure also logs one.
         command: '@agent stack -t controller > /var/tmp/stack.txt'
         run-on: the controller's host, as root
-      - do: Restart the controller after saving the dump.
+      - repair: Restart the controller after saving the dump.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication and new connections fail during the restart; established connections stay up.
@@ -270,15 +269,16 @@ diagnoses:
     summary: >-
       The panic occurred in {end.crash.function|the function at the top of the stack trace}.
     cause: This is probably a bug in {end.product|the program}, and may be fixed in a later version.
+    causes:
+      - {id: zrok, if: {text: [zrok]}}
     remedy:
-      - do: Check whether the process has restarted.
+      - check: Check whether the process has restarted.
         command: systemctl status 'ziti*'
         run-on: '{node}'
-        if: {not-text: [zrok]}
-        finds: recovery
-      - do: If the panic recurs, upgrade to the latest version.
+        for: not zrok
+      - repair: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
-      - do: >-
+      - investigate: >-
           Search {end.tracker|the program's issue tracker} for the message and `{end.crash.called|the first
           function}`. If there is no match, open an issue with the full stack trace and version.
     confirm:
@@ -308,14 +308,13 @@ diagnoses:
     summary: '{node} exited after receiving {dump.signal}.'
     cause: SIGQUIT and SIGABRT usually come from an operator or a watchdog. SIGSEGV, SIGBUS and SIGILL indicate a crash.
     remedy:
-      - do: Check whether the process has restarted.
+      - check: Check whether the process has restarted.
         command: systemctl status 'ziti*'
         run-on: '{node}'
-        finds: recovery
-      - do: >-
+      - check: >-
           For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the process was
           doing.
-      - do: Use `ziti agent stack` for future dumps, which leaves the process running.
+      - repair: Use `ziti agent stack` for future dumps, which leaves the process running.
     confirm:
       - command: sudo journalctl -u 'ziti*'
         expect: '`status=2` and a SIGQUIT message'
@@ -347,17 +346,17 @@ diagnoses:
     summary: '{node} started {loop.times} times within minutes, with no clean shutdown in between.'
     cause: It exits soon after each startup and is restarted automatically.
     remedy:
-      - do: Read the last messages before each startup. If none explains the exit, check for OOM kills.
+      - investigate: Read the last messages before each startup. If none explains the exit, check for OOM kills.
         command: sudo journalctl -k --grep oom
         run-on: '{node}'
-      - do: If the disk is filling up, stop the controller. Each attempted database migration leaves another copy.
+      - repair: If the disk is filling up, stop the controller. Each attempted database migration leaves another copy.
         command: '@stop ziti-controller'
         run-on: '{node}'
         warning: do not delete anything in the data directory; you could lose data.
         impact: stop
         member: '{node}'
         if: {only-for: [controller]}
-      - do: Start the controller once the cause is fixed.
+      - repair: Start the controller once the cause is fixed.
         command: '@start ziti-controller'
         run-on: '{node}'
         if: {only-for: [controller]}
@@ -388,10 +387,10 @@ diagnoses:
     summary: '{node} exited {loop.times} times, each time within minutes of its startup, and dropped its connections.'
     cause: A process that is stopped in the normal way logs its shutdown.
     remedy:
-      - do: Check for OOM kills and segmentation faults.
+      - investigate: Check for OOM kills and segmentation faults.
         command: sudo journalctl -k --grep 'oom|segfault'
         run-on: '{node}'
-      - do: Read the exit status in systemd or the container runtime. Status 137 or `9/KILL` means SIGKILL.
+      - check: Read the exit status in systemd or the container runtime. Status 137 or `9/KILL` means SIGKILL.
         command: systemctl status 'ziti*'
         run-on: '{node}'
     confirm:
@@ -418,10 +417,10 @@ diagnoses:
     summary: '{node} received a snapshot and exited, as it must in order to load one. Its log ends there.'
     cause: The exit status is 0, so a unit with `Restart=on-failure` does not start it again.
     remedy:
-      - do: Start the controller.
+      - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
-      - do: >-
+      - repair: >-
           Set `Restart=always` in its unit. Without a service manager, 2.0 and later can restart themselves with
           `cluster.restartSelfOnSnapshot: true`.
     confirm:
@@ -452,18 +451,20 @@ diagnoses:
     summary: '{nodes} stopped logging abruptly.'
     cause: This suggests SIGKILL, an out-of-memory kill, a power loss or a host failure.
     remedy:
-      - do: Check for an OOM kill or a reboot at that time.
+      - investigate: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot
         run-on: '{node}'
-      - do: If the controller is still down, start it.
+        for: not resolved
+      - repair: If the controller is still down, start it.
         command: '@start ziti-controller'
         run-on: '{node}'
         warning: >-
           confirm first that it was not stopped on purpose. A controller removed from its cluster must stay stopped.
-    after-recovery:
-      - do: Check the system journal for an OOM kill or a reboot.
+        for: stopped
+      - investigate: Check the system journal for an OOM kill or a reboot.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         machine: '{node}'
+        for: resolved
     confirm:
       - command: last -x reboot
         expect: whether the host rebooted at that time

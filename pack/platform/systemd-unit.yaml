@@ -14,41 +14,43 @@ signatures:
       - Failed to locate executable %s # systemd 252
     meaning: The process never started, so it logged nothing.
     causes:
-      - cause: The binary was removed, or `ExecStart` points to an old version's directory.
+      - id: no-such-file
+        cause: The binary was removed, or `ExecStart` points to an old version's directory.
         check: run `systemctl cat SERVICE | grep ExecStart`, then `ls -l` on that path.
         if: {text: [No such file or directory]}
-      - cause: >-
+      - id: permission-denied
+        cause: >-
           The binary is not executable, or SELinux blocks it because it is in a home directory, as with the
           quickstart.
         check: run `ls -lZ BINARY` and `sudo ausearch -m avc -ts recent`.
         if: {text: [Permission denied]}
-      - cause: The binary was built for a different CPU architecture.
+      - id: exec-format-error
+        cause: The binary was built for a different CPU architecture.
         check: compare `uname -m` with `file BINARY`.
         if: {text: [Exec format error]}
     steps:
-      - do: Make the binary executable for the service user.
-        if: {text: [Permission denied]}
-      - do: Install the build for this host's CPU architecture.
-        if: {text: [Exec format error]}
-      - do: Check that the `ExecStart` path exists.
+      - repair: Make the binary executable for the service user.
+        for: permission-denied
+      - repair: Install the build for this host's CPU architecture.
+        for: exec-format-error
+      - check: Check that the `ExecStart` path exists.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router} | grep ExecStart
         run-on: the host
-        if: {not-text: [Permission denied, Exec format error]}
-      - do: >-
+        for: not permission-denied or exec-format-error
+      - repair: >-
           If /usr/bin/ziti or /opt/openziti/bin/ziti is missing, reinstall the same version of the `openziti` package.
           With dnf, run `sudo dnf reinstall openziti`.
         command: sudo apt install --reinstall "$(dpkg-query -W openziti | tr '\t' =)"
         run-on: the host
-        if: {not-text: [Permission denied, Exec format error]}
-      - do: If the path is outdated, correct the unit file and start the service.
+        for: not permission-denied or exec-format-error
+      - repair: If the path is outdated, correct the unit file and start the service.
         command: sudo systemctl daemon-reload && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
-        if: {not-text: [Permission denied, Exec format error]}
-      - do: If SELinux blocks the binary, copy it to /usr/local/bin and update `ExecStart`; `mv` keeps its label.
+        for: not permission-denied or exec-format-error
+      - repair: If SELinux blocks the binary, copy it to /usr/local/bin and update `ExecStart`; `mv` keeps its label.
         run-on: the host
         warning: do not disable SELinux; that weakens the whole host.
-        if: {not-text: [No such file or directory, Exec format error]}
-        always: true
+        for: [not no-such-file or exec-format-error, any]
 
   - id: program-for-another-processor
     title: Binary or image does not match the host's CPU architecture
@@ -74,14 +76,14 @@ signatures:
       - cause: The wrong binary was downloaded.
         check: run `file BINARY`.
     steps:
-      - do: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
+      - check: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
         command: uname -m
         run-on: the host
-      - do: Remove any platform override, pull the image for this architecture and recreate the container.
+      - repair: Remove any platform override, pull the image for this architecture and recreate the container.
         command: docker pull --platform linux/{.arch|amd64 or arm64} {.image} && docker compose up -d
         run-on: the container host
         warning: data outside a volume is lost. Pin the version, because pulling `latest` can upgrade a controller.
-      - do: Outside a container, or on 32-bit ARM, install the package or binary for this architecture.
+      - repair: Outside a container, or on 32-bit ARM, install the package or binary for this architecture.
         run-on: the host
 
   - id: service-folder-missing
@@ -99,13 +101,13 @@ signatures:
       - cause: The directory is inside a home directory that the service user cannot enter.
         check: run `sudo namei -l DIR`.
     steps:
-      - do: Look up the working directory and check that it exists.
+      - check: Look up the working directory and check that it exists.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
         run-on: the host
-      - do: Mount its volume or move it back.
+      - repair: Mount its volume or move it back.
         run-on: the host
         warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
-      - do: Start the service.
+      - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
 
@@ -122,37 +124,39 @@ signatures:
       The 1.x packages symlink /var/lib/ziti-controller or /var/lib/ziti-router into /var/lib/private, while 2.x uses
       a plain directory. The service did not start, and its data is intact.
     causes:
-      - cause: A downgrade from 2.x to 1.x conflicts with the MIGRATED.txt directory left in /var/lib/private.
+      - id: file-exists
+        cause: A downgrade from 2.x to 1.x conflicts with the MIGRATED.txt directory left in /var/lib/private.
         check: run `sudo ls -la /var/lib/private/ziti-controller`.
         if: {text: [File exists]}
-      - cause: The data directory is a mount point and cannot be moved.
+      - id: device-or-resource
+        cause: The data directory is a mount point and cannot be moved.
         check: run `findmnt -T /var/lib/ziti-controller`.
         if: {text: [Device or resource busy]}
       - cause: /var/lib is full or read-only.
         check: run `df -h /var/lib; findmnt -T /var/lib`.
         if: {not-text: [File exists, Device or resource busy]}
     steps:
-      - do: Find out which directory holds the data. For a router, replace `controller` with `router`.
+      - investigate: Find out which directory holds the data. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
         run-on: the host
-      - do: >-
+      - repair: >-
           If the directory in /var/lib/private contains only MIGRATED.txt, remove it. The next startup moves the data
           automatically. For a router, replace `controller` with `router`.
         command: sudo rm /var/lib/private/ziti-controller/MIGRATED.txt && sudo rmdir /var/lib/private/ziti-controller
         run-on: the host
         warning: if it contains other files, both directories hold data. Back up both before removing anything.
-        if: {not-text: [Device or resource busy]}
-      - do: >-
+        for: not device-or-resource
+      - repair: >-
           If the data is on its own volume, mount it at /var/lib/private/ziti-controller instead and remove the empty
           mount point. For a router, replace `controller` with `router`.
         command: sudo rmdir /var/lib/ziti-controller
         run-on: the host
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
-        if: {not-text: [File exists]}
-      - do: If /var/lib is full or read-only, free some space or make it writable.
-        if: {not-text: [File exists, Device or resource busy]}
-      - do: Start the service. For a router, replace `controller` with `router`.
+        for: not file-exists
+      - repair: If /var/lib is full or read-only, free some space or make it writable.
+        for: not file-exists or device-or-resource
+      - repair: Start the service. For a router, replace `controller` with `router`.
         command: '@start ziti-controller'
         run-on: the host
     see-also: >-
@@ -175,17 +179,17 @@ signatures:
       - cause: The file was deleted or moved, and upgrades do not restore it.
         check: run `systemctl show SERVICE -p EnvironmentFiles`.
     steps:
-      - do: Identify the missing file.
+      - check: Identify the missing file.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles
         run-on: the host
-      - do: >-
+      - repair: >-
           Reinstall the same version of the package to restore the default file. With dnf, use `dnf reinstall`.
         command: >-
           sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss
           "$(dpkg-query -W {.package|openziti-controller or openziti-router} | tr '\t' =)"
         run-on: the host
         warning: back up the unit's override.conf in /etc/systemd/system first; 1.x packages can overwrite it.
-      - do: Restore your own settings in the file, and start the service.
+      - repair: Restore your own settings in the file, and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
     see-also: >-
@@ -208,19 +212,19 @@ signatures:
       - cause: A directory in the unit's sandbox settings does not exist.
         check: the error names the path.
     steps:
-      - do: Check whether the host is a container.
+      - check: Check whether the host is a container.
         command: systemd-detect-virt
         run-on: the host
-      - do: If it is a Proxmox LXC container, list its features.
+      - check: If it is a Proxmox LXC container, list its features.
         command: pct config {.ctid|the container ID} | grep features
         run-on: the Proxmox host
-      - do: Enable nesting, then restart the container.
+      - repair: Enable nesting, then restart the container.
         command: pct set {.ctid|the container ID} -features {.features|nesting=1 and the existing features}
         run-on: the Proxmox host
         warning: >-
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
           host, and the restart stops everything in the container.
-      - do: If the error names a path, create it or remove it from the unit.
+      - repair: If the error names a path, create it or remove it from the unit.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router}
         run-on: the host
     see-also: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
@@ -240,13 +244,14 @@ signatures:
       - cause: The host is a container without `NET_ADMIN`.
         check: run `systemd-detect-virt; grep CapBnd /proc/1/status`.
     steps:
-      - do: Check which capabilities the unit needs and whether the host is a container.
+      - check: Check which capabilities the unit needs and whether the host is a container.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt
         run-on: the host
-      - do: Grant the capability to the container, or move the service to a VM or physical host.
+      - repair: Grant the capability to the container, or move the service to a VM or physical host.
         run-on: the container host
         warning: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
-      - do: >-
+        risky: true # REVIEW
+      - repair: >-
           If the tunneler only hosts services, override the unit to use `ziti-edge-tunnel run-host` and an empty
           `AmbientCapabilities=`.
         run-on: the host
@@ -269,13 +274,13 @@ signatures:
         check: run `systemd-analyze verify SERVICE`.
         if: {text: [bad unit file setting]}
     steps:
-      - do: Review the unit and its overrides.
+      - check: Review the unit and its overrides.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router}
         run-on: the host
-      - do: Add an empty `ExecStart=` line above yours, under `[Service]`, or correct the invalid setting.
+      - repair: Add an empty `ExecStart=` line above yours, under `[Service]`, or correct the invalid setting.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: the host
-      - do: Start the service.
+      - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
 
@@ -294,10 +299,10 @@ signatures:
       - cause: A package upgrade or manual edit changed the unit.
         check: run `systemctl show SERVICE -p NeedDaemonReload`.
     steps:
-      - do: Reload the systemd configuration.
+      - repair: Reload the systemd configuration.
         command: sudo systemctl daemon-reload
         run-on: the host
-      - do: Restart the service at a quiet time to apply the change.
+      - repair: Restart the service at a quiet time to apply the change.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
         warning: this drops the service's connections.
@@ -320,16 +325,17 @@ signatures:
       - cause: A 1.x controller's or router's config is missing, or the controller's database is not writable.
         check: an ERROR message comes just before.
     steps:
-      - do: Read the preceding ERROR and WARN messages.
+      - investigate: Read the preceding ERROR and WARN messages.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
-      - do: If enrollment failed, move that `.jwt` file out of /opt/openziti/etc/identities and start the tunneler.
+      - repair: If enrollment failed, move that `.jwt` file out of /opt/openziti/etc/identities and start the tunneler.
         run-on: the host (ziti-edge-tunnel)
-      - do: If the messages do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
+      - repair: >-
+          If the messages do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
-      - do: Remove `DEBUG=1` from service.env afterward.
+      - repair: Remove `DEBUG=1` from service.env afterward.
         run-on: the host (1.x controller and router packages)
 
   - id: service-does-not-exist
@@ -350,10 +356,10 @@ signatures:
       - cause: The component runs in a container instead.
         check: run `docker ps`.
     steps:
-      - do: List the OpenZiti units and containers.
+      - check: List the OpenZiti units and containers.
         command: systemctl list-unit-files '*ziti*'; docker ps
         run-on: the host
-      - do: >-
+      - repair: >-
           If the package is missing, install `openziti-controller`, `openziti-router` or `ziti-edge-tunnel`. Use `dnf`
           on an RPM host.
         command: sudo apt install {.package|the name of the missing package}
@@ -375,9 +381,9 @@ signatures:
         check: run `systemctl status SERVICE`.
       - cause: An administrator masked the unit to keep it stopped.
     steps:
-      - do: Confirm that the unit was not masked deliberately, and reinstall its package if that was removed.
+      - check: Confirm that the unit was not masked deliberately, and reinstall its package if that was removed.
         run-on: the host
-      - do: Unmask and start the service.
+      - repair: Unmask and start the service.
         command: sudo systemctl unmask {.unit|the systemd unit, such as ziti-router} && @enable {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
@@ -397,10 +403,9 @@ signatures:
       - cause: The process was busy or hung.
         check: read its last messages before the kill.
     steps:
-      - do: Check that the service has restarted, if it should have.
+      - check: Check that the service has restarted, if it should have.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
-        finds: recovery
-      - do: If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
+      - repair: If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
         command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > stop.log'
         run-on: the host

@@ -21,12 +21,12 @@ signatures:
       - cause: An operator or a script started the service repeatedly.
         check: the packaged units wait 3 seconds between restarts and never reach the limit on their own.
     steps:
-      - do: Find the process's last error before the systemd messages.
+      - investigate: Find the process's last error before the systemd messages.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
-      - do: Fix that error.
+      - repair: Fix that error.
         run-on: the host
-      - do: Clear the failed state and start the service. Raising the limit would not help.
+      - repair: Clear the failed state and start the service. Raising the limit would not help.
         command: sudo systemctl reset-failed {.unit|the systemd unit, such as ziti-router} && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
 
@@ -51,10 +51,11 @@ signatures:
       - cause: The process crashed or was killed at long intervals.
         check: compare the times of the restarts.
     steps:
-      - do: Read the messages before each exit, and fix the error in them.
+      - check: Read the messages before each exit, and fix the error in them.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
-      - do: If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
+      - repair: >-
+          If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
         warning: >-
@@ -76,7 +77,7 @@ signatures:
       - {stop: 10s}
     meaning: The process reported a failure and exited. Its own last messages give the reason.
     steps:
-      - do: Read the end of the service's log.
+      - investigate: Read the end of the service's log.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
 
@@ -98,7 +99,7 @@ signatures:
       - {stop: 10s}
     meaning: systemd records only the failure. The reason is in the process's preceding messages.
     steps:
-      - do: Read the end of the service's log.
+      - investigate: Read the end of the service's log.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
 
@@ -121,13 +122,13 @@ signatures:
       - cause: The process hit a bug.
         check: look for `nil pointer dereference` or `concurrent map` above the stack trace.
     steps:
-      - do: Find the `panic:` or `fatal error:` line, which gives the reason.
+      - investigate: Find the `panic:` or `fatal error:` line, which gives the reason.
         command: '@log {.unit|the systemd unit, such as ziti-router} | grep -nE ''(panic|fatal error):'' | @last 5'
         run-on: the host
-      - do: If it names a setting, file or port, correct that and start the service.
+      - repair: If it names a setting, file or port, correct that and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
-      - do: >-
+      - repair: >-
           If it does not, save the full stack trace, run `zlog redact` on it and report it at github.com/openziti/ziti.
         command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > crash.log'
         run-on: the host
@@ -151,13 +152,12 @@ signatures:
         check: '`timed out. Killing.` comes just before.'
       - cause: An operator ran `kill -9`.
     steps:
-      - do: Check the kernel log for an OOM kill.
+      - investigate: Check the kernel log for an OOM kill.
         command: sudo journalctl _TRANSPORT=kernel --since '1 day ago' | grep -iE 'out of memory|oom-kill'
         run-on: the host
-      - do: Check whether the service has restarted.
+      - confirm: Check whether the service has restarted.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
-        finds: recovery
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 
   - id: service-started
@@ -199,22 +199,25 @@ signatures:
         confirmed-by: [Memory cgroup out of memory]
       - cause: The process is leaking memory.
         check: track its memory use over several days.
+      - {id: killed-process, if: {text: [Killed process]}}
+      - {id: memory-cgroup-out, if: {text: [Memory cgroup out of memory]}}
     steps:
-      - do: Find out whether the host ran out of memory, or the process reached its own limit (`Memory cgroup`).
+      - investigate: >-
+          Find out whether the host ran out of memory, or the process reached its own limit (`Memory cgroup`).
         command: sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'
-        if: {not-text: [Killed process]}
-      - do: Raise the service's `MemoryMax` or the container's memory limit.
-        if: {text: [Memory cgroup out of memory]}
-      - do: >-
+        for: not killed-process
+      - prevent: Raise the service's `MemoryMax` or the container's memory limit.
+        for: memory-cgroup-out
+      - repair: >-
           Add memory to the host or, if the process reached its limit, raise the service's `MemoryMax` or the
           container's limit.
-        if: {not-text: [Killed process]}
-      - do: Add memory to the host, or move other workloads elsewhere.
-        if: {text: [Killed process], not-text: [Memory cgroup out of memory]}
-      - do: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
+        for: not killed-process
+      - repair: Add memory to the host, or move other workloads elsewhere.
+        for: [killed-process, not memory-cgroup-out]
+      - repair: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
         command: '@agent pprof-heap -o heap.pprof'
         run-on: its host, as root
-        always: true
+        for: any
 
   - id: security-module-denied-selinux
     title: SELinux denied access to an OpenZiti process
@@ -235,16 +238,19 @@ signatures:
         check: run `ls -Z FILE`.
       - cause: A directory is mounted into a container without `:Z`.
         check: '`tcontext=` does not contain `container_file`.'
+      - {id: user-home, if: {text: [user_home, admin_home]}}
     steps:
-      - do: Find the denied file (`path` or `name`) and its label (`tcontext`).
+      - check: Find the denied file (`path` or `name`) and its label (`tcontext`).
         command: sudo ausearch -m avc -c ziti -ts today
         run-on: the host
-      - do: Restore the default labels on the package's files.
+      - repair: Restore the default labels on the package's files.
         command: sudo restorecon -Riv /var/lib/ziti-controller /var/lib/ziti-router /opt/openziti /usr/bin/ziti
         run-on: the host
-      - do: If the files are in a home directory, move them to /opt/openziti, rerun that command and update their paths.
-        if: {text: [user_home, admin_home]}
-      - do: If the process runs in a container, add `:Z` to the volume (`:z` if containers share it) and recreate it.
+      - repair: >-
+          If the files are in a home directory, move them to /opt/openziti, rerun that command and update their paths.
+        for: user-home
+      - repair: >-
+          If the process runs in a container, add `:Z` to the volume (`:z` if containers share it) and recreate it.
         command: docker compose up -d
         run-on: the container host
         warning: never relabel a home or system directory. `:Z` locks every other container out of the directory.
@@ -261,17 +267,20 @@ signatures:
     harmless-note: Messages with `apparmor="ALLOWED"` are harmless.
     meaning: An AppArmor profile blocked the operation, which the process reports as `permission denied`.
     causes:
-      - cause: The process runs in a container under Docker's default profile.
+      - id: docker-default
+        cause: The process runs in a container under Docker's default profile.
         if: {text: [docker-default]}
       - cause: The process has its own profile, as snaps do.
         check: see `profile=` in the message.
     steps:
-      - do: Find the denied operation and its profile.
+      - investigate: Find the denied operation and its profile.
         command: sudo journalctl -k | grep apparmor= | grep ziti | tail
         run-on: the host
-      - do: Compare the container's privileges with the official Compose file, including `NET_ADMIN` and `privileged`.
+      - check: >-
+          Compare the container's privileges with the official Compose file, including `NET_ADMIN` and `privileged`.
         run-on: the container host
         warning: grant these privileges only to the tunneler or router, because they weaken container isolation.
-        if: {text: [docker-default]}
-      - do: If the operation is legitimate, allow it in that profile and reload the profile with `apparmor_parser -r`.
-        if: {not-text: [docker-default]}
+        for: docker-default
+      - repair: >-
+          If the operation is legitimate, allow it in that profile and reload the profile with `apparmor_parser -r`.
+        for: not docker-default

@@ -21,10 +21,11 @@ signatures:
     causes:
       - cause: The terminator or session no longer exists.
         check: read `error`.
+      - {id: tunnel-create-terminator, if: {text: [tunnel.create.terminator]}}
     steps:
-      - do: Fix the cause in `error`, because the router is not hosting the service.
-        if: {text: [tunnel.create.terminator]}
-      - do: If the operation is a health event, investigate only if the failures persist.
+      - repair: Fix the cause in `error`, because the router is not hosting the service.
+        for: tunnel-create-terminator
+      - repair: If the operation is a health event, investigate only if the failures persist.
 
   - id: circuit-cut-for-lack-of-path
     title: Controller could not reroute a circuit
@@ -51,10 +52,10 @@ signatures:
       - cause: The initiating or terminating router disconnected.
         check: the controller logs `disconnected` with that `routerId`.
     steps:
-      - do: List the remaining links between the initiating and terminating routers.
+      - check: List the remaining links between the initiating and terminating routers.
         command: ziti fabric list links 'true limit none'
-      - do: Restore the failed link or router so that clients can reconnect.
-      - do: Add a redundant path through another router.
+      - repair: Restore the failed link or router so that clients can reconnect.
+      - repair: Add a redundant path through another router.
     see-also: >-
       Clients see their connection close. Before 2.1.0, a reroute can choose the router that just disconnected
       (openziti/ziti#4079).
@@ -87,9 +88,9 @@ signatures:
       - cause: The controller was removed from the cluster.
         check: run `ziti fabric list controllers`.
     steps:
-      - do: Check whether the router is connected to the controller in `ctrlId`.
+      - check: Check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
-      - do: Check that controller, and start it if it is down and has not been removed from the cluster.
+      - check: Check that controller, and start it if it is down and has not been removed from the cluster.
         command: '@status ziti-controller'
         run-on: that controller's host
 
@@ -108,8 +109,8 @@ signatures:
       - cause: Data was lost or reordered in transit, or the client's SDK has a bug.
         check: compare client and router versions, and note whether it is always the same client.
     steps:
-      - do: Reconnect the client.
-      - do: If the error recurs, upgrade the client or router, whichever is older.
+      - repair: Reconnect the client.
+      - prevent: If the error recurs, upgrade the client or router, whichever is older.
         warning: the upgrade restarts that process and drops its connections.
 
   - id: circuit-cleanup-not-delivered
@@ -182,7 +183,7 @@ signatures:
       The connection had an unexpected internal type, which indicates a router bug. The router skipped it, for example
       when it rechecked the client's access.
     steps:
-      - do: If this recurs on the latest version, report it with the type in the message.
+      - prevent: If this recurs on the latest version, report it with the type in the message.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/router/xgress_edge/listener.go:564","level":"error","msg":"tried to iterate msg mux sink, but it wasn''t edgeXgressConn, instead was *xgress_edge.edgeTerminator","time":"2026-11-22T20:02:53.424Z"}'
@@ -214,7 +215,7 @@ signatures:
     harmless-note: This is expected while the router stops.
     meaning: A socket operation failed on a `proxy_udp` or `transport_udp` listener, for the reason in parentheses.
     steps:
-      - do: If the errors continue while the router is running, check that the listener's port is still open.
+      - check: If the errors continue while the router is running, check that the listener's port is still open.
         command: sudo ss -lunp
         run-on: the router's host
     samples:
@@ -274,7 +275,7 @@ signatures:
     harmless-note: This is expected when the router is busy or its control channel drops.
     meaning: The router could not queue a check or send the results, so the controller may keep stale terminators.
     steps:
-      - do: If dials fail, list the service's invalid terminators.
+      - check: If dials fail, list the service's invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"'
     samples:
       match:
@@ -295,7 +296,7 @@ signatures:
       - cause: A link or router on the path went down.
         check: '`link fault` or `circuit uses link` comes just before, with the `linkId`.'
     steps:
-      - do: If reroutes are frequent, look for flapping links.
+      - check: If reroutes are frequent, look for flapping links.
         command: ziti fabric list links 'true limit none'
     see-also: The routers log `link closed`.
 
@@ -338,8 +339,8 @@ signatures:
         check: see `maxIdleTimeMillis` in `ziti edge list services 'name="NAME"' -j`.
         if: {not-text: [service for circuit gone]}
     steps:
-      - do: Enable keepalives in the application.
-      - do: If keepalives are not an option, increase the idle timeout. A value of 0 disables it.
+      - repair: Enable keepalives in the application.
+      - prevent: If keepalives are not an option, increase the idle timeout. A value of 0 disables it.
         command: ziti edge update service {.service} --max-idle-time 8h
     see-also: The router logs `circuit exceeds idle threshold` before this and `circuit unrouted` after it.
 
@@ -371,6 +372,6 @@ signatures:
       - cause: A transit router restarted and lost its circuits.
         check: a burst of these messages follows the router's startup.
     steps:
-      - do: If many appear together, check for a recent router restart.
+      - check: If many appear together, check for a recent router restart.
     see-also: Several of these messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
     references: ["https://github.com/openziti/ziti/issues/3337"]

@@ -10,7 +10,7 @@ diagnoses:
     summary: 'Edge router {gone.router} was deleted, or is no longer allowed for {node}.'
     cause: Clients drop their connections to it, and use their other routers.
     remedy:
-      - do: Confirm that the removal was planned.
+      - confirm: Confirm that the removal was planned.
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the remaining routers are online
@@ -29,7 +29,7 @@ diagnoses:
     summary: '{nodes} shut down normally and started back up.'
     cause: A restart drops the process's connections, and interrupts the services that it hosts.
     remedy:
-      - do: Confirm that the restart was planned.
+      - confirm: Confirm that the restart was planned.
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: '`ONLINE` is true'
@@ -51,24 +51,33 @@ diagnoses:
       {node} rejected router {unknown.router}, which was deleted or recreated, had its certificate replaced, or
       belongs to a different network.
     cause: No control channel can be established.
+    causes:
+      - id: unenrolled-router
+        if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
+      - {id: unenrolled-router-2, if: {text: [unenrolled router]}}
     remedy:
-      - do: Check the issuer of the certificate that arrives.
+      - check: Check the issuer of the certificate that arrives.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the router's host
-        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
-      - do: If it is not your CA, exempt the router's traffic from TLS inspection.
-        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
-      - do: Check whether the router exists. Add `-j` to see fingerprints.
+        for: not unenrolled-router
+      - repair: If it is not your CA, exempt the router's traffic from TLS inspection.
+        for: not unenrolled-router
+      - check: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti fabric list routers 'limit none'
-        if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
-      - do: If it was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its policies.
+        for: unenrolled-router
+      - repair: >-
+          If it was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its policies.
         command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
-        if: {text: [unenrolled router]}
-      - do: 'Otherwise, if the router belongs to this network, re-enroll it, which also refreshes its CA bundle:'
+        for: unenrolled-router-2
+      - repair: 'Otherwise, if the router belongs to this network, re-enroll it, which also refreshes its CA bundle:'
         warning: this invalidates the router's current certificate.
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
-      - do: If the router does not belong to this network, stop it.
+        risky: true # REVIEW
+        for: any
+      - repair: If the router does not belong to this network, stop it.
         command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
@@ -99,14 +108,18 @@ diagnoses:
     summary: The controller rejects the router's client certificate, which has expired.
     cause: A router renews its certificate over the control channel, so it cannot renew an expired one.
     remedy:
-      - do: If the clock is ahead of the real time, correct it instead of re-enrolling.
+      - repair: If the clock is ahead of the real time, correct it instead of re-enrolling.
         command: '@show-clock'
         run-on: '{node}'
-      - do: 'Re-enroll the router, which keeps its ID and policies:'
+      - repair: 'Re-enroll the router, which keeps its ID and policies:'
         warning: >-
           do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
           certificate.
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-enrol-router
+        risky: true # REVIEW
+        for: any
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past
@@ -138,17 +151,18 @@ diagnoses:
     labels:
       link-address-told: the new address is ignored
     remedy:
-      - do: Restart the dialing router.
+      - repair: Restart the dialing router.
         command: '@restart ziti-router'
         run-on: '{node}'
         warning: this drops connections through the router until clients reconnect.
-      - do: Upgrade the routers to 1.6.7 or later, one at a time.
+      - prevent: Upgrade the routers to 1.6.7 or later, one at a time.
         versions: '<1.6.7'
         warning: each restart drops the connections through that router.
-    after-recovery:
-      - do: Upgrade the routers to 1.6.7 or later, one at a time.
+        for: not resolved
+      - prevent: Upgrade the routers to 1.6.7 or later, one at a time.
         versions: '<1.6.7'
         warning: each restart drops the connections through that router.
+        for: resolved
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: the `Listeners` column shows {told.ip}
@@ -179,12 +193,12 @@ diagnoses:
       The same router ID connects from {one.host} and {two.host} in turn, and each replaces the other's control channel.
     cause: The router's host or its identity files were probably cloned.
     remedy:
-      - do: Find out which of {one.host} and {two.host} is the copy.
-      - do: Stop the router, and keep it from starting again.
+      - investigate: Find out which of {one.host} and {two.host} is the copy.
+      - repair: Stop the router, and keep it from starting again.
         command: '@disable ziti-router'
         run-on: the host with the copy
         warning: this drops the connections through that process.
-      - do: If you need both, create and enroll a separate router for the copy.
+      - repair: If you need both, create and enroll a separate router for the copy.
         warning: do not re-enroll the existing router for this; that would lock out the original.
     confirm:
       - command: ziti fabric list routers 'limit none'
@@ -217,15 +231,15 @@ diagnoses:
       These lines do not distinguish a firewall, load balancer or VPN timeout from packet loss or a second host using
       the same identity.
     remedy:
-      - do: >-
+      - investigate: >-
           Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
           closing the connection.
         command: "@log ziti-router | grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' | tail -20"
         run-on: '{node}'
-      - do: If the intervals vary, measure packet loss to the controller.
+      - check: If the intervals vary, measure packet loss to the controller.
         command: ping -c 100 -i 0.2 "${HOST:?the controller hostname}"
         run-on: '{node}'
-      - do: Check whether the controller logged a reason for closing the connection.
+      - investigate: Check whether the controller logged a reason for closing the connection.
         command: '@log-recent ziti-controller 1h'
         run-on: the host of the controller
     confirm:
@@ -267,8 +281,8 @@ diagnoses:
       Many routers dropping together points to the controller or its network. One router alternating between two
       addresses points to a cloned identity.
     remedy:
-      - do: Check {node} for a restart, hang or full disk at that time.
-      - do: If one router alternates between two addresses, stop the clone, usually the newer installation.
+      - check: Check {node} for a restart, hang or full disk at that time.
+      - repair: If one router alternates between two addresses, stop the clone, usually the newer installation.
         command: '@disable ziti-router'
         run-on: the clone's host
         warning: this drops all connections through that router.

@@ -56,11 +56,13 @@ signatures:
       - The controller still holds an older connection and logs `router already connected` for up to a minute.
       - The controller was shutting down, if `connection refused` follows.
     steps:
-      - do: Search the controller's log for the router's ID at that time.
-      - do: If other controllers accept the router, fix this controller.
-      - do: Re-enroll the router only if its certificate is expired or mismatched.
+      - investigate: Search the controller's log for the router's ID at that time.
+      - repair: If other controllers accept the router, fix this controller.
+      - repair: Re-enroll the router only if its certificate is expired or mismatched.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
@@ -88,27 +90,33 @@ signatures:
       An `x509:` error means that the router rejected the controller's certificate. `remote error: tls:` about a
       certificate means that the controller rejected the router's.
     causes:
-      - cause: The router's CA bundle does not contain the controllers' root CA.
+      - id: unknown-authority
+        cause: The router's CA bundle does not contain the controllers' root CA.
         if: {text: [unknown authority]}
-      - cause: The controller's certificate has expired, or this host's clock is wrong.
+      - id: expired-or-not
+        cause: The controller's certificate has expired, or this host's clock is wrong.
         if: {text: [has expired or is not yet valid]}
       - cause: The controller's endpoint address is not in its certificate's SANs.
         if: {text: [certificate is valid for, cannot validate certificate for, not valid for any names]}
       - cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
+      - {id: valid-for, if: {text: [is valid for, cannot validate certificate, valid for any names]}}
+      - {id: x509, if: {text: [x509]}}
     steps:
-      - do: Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle.
-      - do: If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
+      - check: Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle.
+      - repair: >-
+          If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA and all existing SANs, or routers and clients will reject the controller.
-        if: {text: [has expired or is not yet valid, is valid for, cannot validate certificate, valid for any names]}
-      - do: If the router's certificate was rejected, re-enroll the router.
+        for: expired-or-not or valid-for
+      - repair: If the router's certificate was rejected, re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
-        if: {not-text: [x509]}
-      - do: If no proxy is inspecting TLS, add the controllers' root CA to `identity.ca` and restart the router.
+        for: [not x509, any]
+        risky: true # REVIEW
+      - repair: If no proxy is inspecting TLS, add the controllers' root CA to `identity.ca` and restart the router.
         warning: restarting drops all connections through this router.
-        if: {text: [unknown authority]}
+        for: unknown-authority
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:33:06.328Z"}'
@@ -141,9 +149,9 @@ signatures:
         check: run `ziti fabric inspect router-controllers ROUTERID`.
         if: {text: [duplicate channel with id]}
     steps:
-      - do: Check that every controller lists the router.
+      - check: Check that every controller lists the router.
         command: ziti fabric inspect connected-routers
-      - do: If one does not and the router has logged nothing about it since, restart the router.
+      - repair: If one does not and the router has logged nothing about it since, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router until clients reconnect.
@@ -184,19 +192,20 @@ signatures:
       - cause: In 2.0 and earlier, the check ran while a previously connected router was reconnecting.
         check: '`{quote:router-connected}` appears within those 30 seconds.'
     steps:
-      - do: Find the most recent connection error.
+      - investigate: Find the most recent connection error.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
         run-on: the router's host
-      - do: >-
+      - repair: >-
           If the connection is refused or times out, start the controller or open its port. With `EOF`, read in the
           controller's log why it rejects the router.
-      - do: If the address in the error is outdated, find the file of saved endpoints.
+        risky: true # REVIEW
+      - check: If the address in the error is outdated, find the file of saved endpoints.
         command: "@log ziti-router | grep 'loading controller endpoints from' | tail -1"
         run-on: the router's host
-      - do: Check that `ctrl.endpoint` is set correctly in the router's config.
+      - check: Check that `ctrl.endpoint` is set correctly in the router's config.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
-      - do: If the saved endpoints are outdated, move the file aside and restart the router.
+      - repair: If the saved endpoints are outdated, move the file aside and restart the router.
         command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
@@ -243,13 +252,13 @@ signatures:
       - cause: The controller rejects the router, which may be deleted or disabled.
         check: the controller logs `connection handler error`, `unknown/unenrolled router` or `router disabled`.
     steps:
-      - do: Check whether the controller is running.
+      - check: Check whether the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: Check that its control port is reachable.
+      - check: Check that its control port is reachable.
         command: '@test-port {.host|the hostname of the controller} {.port|its control port}'
         run-on: the router's host
-      - do: If it is reachable, find out whether the controller rejects the connection.
+      - check: If it is reachable, find out whether the controller rejects the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|unenrolled router' | tail"
         run-on: the controller's host
     samples:
@@ -300,13 +309,11 @@ signatures:
     meaning: The message shows the number of attempts since the disconnect and the latest dial error.
     causes:
       - cause: The controller is not running or has not finished starting.
-        if: {text: [connection refused]}
-        stage: connect
+        if: {text: [connection refused], state: connect-fails}
       - cause: The controller was shutting down.
         if: {text: [reset by peer]}
       - cause: A network failure or firewall is blocking the connection.
-        if: {text: [i/o timeout, no route to host]}
-        stage: connect
+        if: {text: [i/o timeout, no route to host], state: connect-fails}
     remedy: If the attempt count keeps rising, check the controller and the network path to it.
     samples:
       match:
@@ -365,11 +372,12 @@ signatures:
       - Renewal kept failing, as earlier `could not extend enrollment` messages would show.
       - This host's clock is ahead of the controllers' clocks.
     steps:
-      - do: Check the host's clock.
+      - check: Check the host's clock.
         command: '@show-clock'
-      - do: If the clock is correct, re-enroll the router.
+      - repair: If the clock is correct, re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
+        risky: true # REVIEW
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
@@ -438,18 +446,19 @@ signatures:
         check: >-
           the router logs only `panic: interface conversion`, with both types, in `router/env.LoadConfigWithOptions`
           or `LoadEdgeConfigFromMap`.
+      - {id: yaml-line, if: {text: ['yaml: line']}}
     steps:
-      - do: Correct {configFile|the config file} at or just before the line that the error names.
+      - repair: Correct {configFile|the config file} at or just before the line that the error names.
         run-on: the affected host
-        if: {text: ['yaml: line']}
-      - do: Correct the problem named at the end of the error.
+        for: yaml-line
+      - repair: Correct the problem named at the end of the error.
         run-on: the affected host
-        if: {not-text: ['yaml: line']}
-      - do: Start the router if it has not restarted automatically.
+        for: not yaml-line
+      - repair: Start the router if it has not restarted automatically.
         command: '@start ziti-router'
         run-on: the affected host
-        always: true
-      - do: If the error remains, compare the file with a generated config for the same version.
+        for: any
+      - check: If the error remains, compare the file with a generated config for the same version.
         command: ziti create config router edge --routerName example
         run-on: the affected host
     see-also: The router exits before logging `starting ziti router`.
@@ -542,12 +551,13 @@ signatures:
     causes:
       - cause: The router has a bug.
         check: the `error` and `backtrace` fields show where it panicked.
+      - {id: router-data-model, if: {text: [router data model event]}}
     steps:
-      - do: Validate the router data model against the controllers.
+      - check: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-        if: {text: [router data model event]}
-      - do: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
+        for: router-data-model
+      - prevent: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
         command: ziti version
         run-on: the router's host
         warning: upgrading restarts the router and drops all of its connections.

@@ -32,12 +32,11 @@ signatures:
     resolved-meaning: During the outage, the controller could not route new circuits through the router.
     causes:
       - cause: Connection refused means that the controller is not running, or listens on a different port.
-        stage: connect
-        if: {text: [connection refused], not-text: [lookup]}
+        if: {text: [connection refused], not-text: [lookup], state: connect-fails}
       - cause: No response means that the controller's host is down, or that a firewall blocks the port.
-        stage: connect
-        if: {text: [i/o timeout, no route to host], not-text: [lookup]}
-      - cause: >-
+        if: {text: [i/o timeout, no route to host], not-text: [lookup], state: connect-fails}
+      - id: eof
+        cause: >-
           The controller probably rejected the router because it is unknown or disabled, or because its certificate
           has expired or differs from the enrolled one.
         check: >-
@@ -46,59 +45,58 @@ signatures:
         if: {text: [EOF, connection reset by peer]}
       - cause: The controller's server certificate, or a CA in its chain, is past its expiry date.
         check: compare `current time` in the error with the real time.
-        if: {text: [is after]}
-        stage: tls
+        if: {text: [is after], state: tls-fails}
       - cause: >-
           The router's time is before the start date of the controller's certificate, so its clock is probably behind.
         check: compare `current time` in the error with the real time.
-        if: {text: [is before]}
-        stage: tls
+        if: {text: [is before], state: tls-fails}
       - cause: The router dials an address that the controller's server certificate does not list.
-        if: {text: [certificate is valid for, valid for any names, contain any IP SANs]}
-        stage: tls
+        if: {text: [certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: The router could not verify the controller's server certificate.
         check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
-        if:
-          text: [x509]
-          not-text: [is after, is before, certificate is valid for, valid for any names, contain any IP SANs]
-        stage: tls
+        if: {text: [x509], not-text: [is after, is before, certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: Two connection attempts overlapped, and the control channel is already up.
         check: the error does not recur for this endpoint.
         if: {text: [already connected on another channel, duplicate channel]}
-      - cause: The router runs 2.x but the controller runs 1.x. Controllers must be upgraded first.
+      - id: does-not-support
+        cause: The router runs 2.x but the controller runs 1.x. Controllers must be upgraded first.
         check: run `ziti version` on both hosts.
         if: {text: [does not support JWT format legacy sessions]}
+      - {id: connection-refused, if: {text: [connection refused, i/o timeout, no route to host]}}
+      - {id: lookup, if: {text: [lookup]}}
+      - {id: x509, if: {text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}}
     steps:
-      - do: Upgrade the controllers to 2.x, or return the router to 1.x.
+      - prevent: Upgrade the controllers to 2.x, or return the router to 1.x.
         warning: back up the database before you upgrade a controller.
-        if: {text: [does not support JWT format legacy sessions]}
-      - do: Check whether the controller is running, and start it if it is not.
+        for: does-not-support
+      - check: Check whether the controller is running, and start it if it is not.
         command: '@status ziti-controller'
         run-on: the controller's host
-        if: {text: [connection refused, i/o timeout, no route to host], not-text: [lookup]}
-        stage: connect
-      - do: If it is running, open its control port, or correct `ctrl.endpoint` and the router's saved endpoints file.
-        if: {text: [connection refused, i/o timeout, no route to host], not-text: [lookup]}
-        stage: connect
-      - do: Check that the controller's port is reachable.
+        for: [connection-refused, not lookup, connect-fails]
+      - repair: >-
+          If it is running, open its control port, or correct `ctrl.endpoint` and the router's saved endpoints file.
+        for: [connection-refused, not lookup, connect-fails]
+        risky: true # REVIEW
+      - check: Check that the controller's port is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
-        stage: connect
-        if: {not-text: [lookup, EOF, connection reset by peer]}
-      - do: Find out why the controller rejected the connection.
+        for: [not eof or lookup, connect-fails]
+      - investigate: Find out why the controller rejected the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"
         run-on: the controller's host
-        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
-      - do: "If it rejects the router's certificate as expired or mismatched, re-enroll the router:"
+        for: not x509
+      - repair: "If it rejects the router's certificate as expired or mismatched, re-enroll the router:"
         warning: >-
           this invalidates the router's certificate immediately. Do not re-enroll for a refused connection or a
           timeout.
-        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
+        for: not x509
+        risky: true # REVIEW
       - recipe: recipe-enrol-router
-        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
-      - do: If the router is disabled, enable it. If it was deleted, create and enroll it again.
-        if: {not-text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}
-      - do: List the controllers that the router is connected to.
+        for: not x509
+        risky: true # REVIEW
+      - repair: If the router is disabled, enable it. If it was deleted, create and enroll it again.
+        for: not x509
+      - check: List the controllers that the router is connected to.
         command: '@agent inspect router-controllers --app-type router'
         run-on: the router's host
         versions: '>=2.0'
@@ -135,15 +133,15 @@ signatures:
       - cause: The router's endpoints file was edited manually.
         check: inspect the file named in `loading controller endpoints from`.
     steps:
-      - do: Check the addresses of the cluster members.
+      - check: Check the addresses of the cluster members.
         command: '@cluster list'
         run-on: the controller's host
-      - do: If a member's address is wrong, fix it in the cluster; the router cannot override it.
+      - repair: If a member's address is wrong, fix it in the cluster; the router cannot override it.
         run-on: the controller's host
-      - do: Confirm that the router's configuration has a correct `ctrl.endpoint`.
+      - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
-      - do: If only the endpoints file is wrong, move it aside and restart the router.
+      - repair: If only the endpoints file is wrong, move it aside and restart the router.
         command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
@@ -173,10 +171,10 @@ signatures:
       - cause: A firewall or NAT device silently dropped the connection.
         check: the connection always drops after the same interval.
     steps:
-      - do: Check whether the controller is running.
+      - check: Check whether the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: Check that the router can reach the controller; it reconnects automatically.
+      - check: Check that the router can reach the controller; it reconnects automatically.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
     see-also: >-
@@ -208,13 +206,14 @@ signatures:
         check: run `ls -l` on the path.
         confirmed-by: [permission denied]
     steps:
-      - do: Confirm that the router's configuration has a correct `ctrl.endpoint`.
+      - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
-      - do: Restore ownership of the directory and file to the service account.
+      - repair: Restore ownership of the directory and file to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-      - do: If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
+      - repair: >-
+          If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
         run-on: the router's host
         warning: >-
@@ -243,17 +242,18 @@ signatures:
           configuration mount in a container.
         check: run `ls -l` and `df -h` on the path in `error`.
     steps:
-      - do: Check disk space and permissions, and make the file named in `error` writable.
+      - check: Check disk space and permissions, and make the file named in `error` writable.
         command: 'df -h; @list-data ziti-router'
         run-on: the router's host
-      - do: If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
+      - repair: >-
+          If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
           current file to the new location first, or the router will have no controller.
         versions: '>=1.4'
-      - do: If the directory cannot be made writable, point `ctrl.dataDir` at a writable one and restart the router.
+      - repair: If the directory cannot be made writable, point `ctrl.dataDir` at a writable one and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: >-

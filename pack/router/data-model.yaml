@@ -41,10 +41,10 @@ signatures:
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [could not unmarshal, could not marshal]
     steps:
-      - do: Check whether the router has resynced, which takes up to 30 seconds.
+      - check: Check whether the router has resynced, which takes up to 30 seconds.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - do: If differences remain, resync the router data model.
+      - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         warning: the resync can also crash a router that runs 1.3.0 to 2.0.0.
         versions: '>=1.3'
@@ -86,15 +86,16 @@ signatures:
       - cause: The file was truncated by a crash or a full disk.
         check: check its size with `ls -l`.
         confirmed-by: [unexpected EOF, 'gzip: invalid header']
-      - cause: The service account lacks permission to read the file.
+      - id: permission-denied
+        cause: The service account lacks permission to read the file.
         if: {text: [permission denied]}
     steps:
-      - do: Check that the router is connected to a controller, which resends the model automatically.
+      - check: Check that the router is connected to a controller, which resends the model automatically.
         command: ziti fabric inspect connected-routers
-      - do: Restore ownership of the file to the service account.
+      - repair: Restore ownership of the file to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-        if: {text: [permission denied]}
+        for: permission-denied
 
   - id: client-token-refused-by-router
     title: Router rejected a client's API session token
@@ -118,7 +119,8 @@ signatures:
     causes:
       - cause: The token expired, for example while the device was asleep.
         confirmed-by: [token is expired]
-      - cause: >-
+      - id: public-key-not
+        cause: >-
           The router is missing the issuing controller's signing key, because its data model is stale or the
           controller is new.
         check: only tokens from one controller fail.
@@ -126,25 +128,26 @@ signatures:
       - cause: There is clock skew between the router and the controller.
         check: compare `timedatectl` on both hosts.
         confirmed-by: [used before issued, not valid yet]
-      - cause: The client presented a token that is not an OpenZiti access token.
+      - id: invalid-audience
+        cause: The client presented a token that is not an OpenZiti access token.
         if: {text: [invalid audience, invalid type]}
     steps:
-      - do: Configure the client to send the access token that the controller issued.
+      - repair: Configure the client to send the access token that the controller issued.
         run-on: the client's host
-        if: {text: [invalid audience, invalid type]}
-      - do: Check the clocks for skew.
+        for: invalid-audience
+      - check: Check the clocks for skew.
         command: '@show-clock'
         run-on: the router's host and the controllers' hosts
-        if: {not-text: [public key not found, invalid audience, invalid type]}
-      - do: Check whether the router data model is missing a controller's signing key.
+        for: not public-key-not or invalid-audience
+      - check: Check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-        if: {text: [public key not found]}
-      - do: If differences remain, resync the router data model.
+        for: public-key-not
+      - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        if: {text: [public key not found]}
-      - do: If one client keeps failing instead of re-authenticating, restart it.
+        for: public-key-not
+      - repair: If one client keeps failing instead of re-authenticating, restart it.
         run-on: the client's host
     see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'
 
@@ -174,17 +177,18 @@ signatures:
       - cause: The controller and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [syncStrategy, sync headers, legacy sync logic]
+      - {id: sync-strategy, if: {text: [syncStrategy, sync headers, legacy sync logic]}}
     steps:
-      - do: Wait for the automatic retry to log `finished synchronizing api sessions`.
-        assumes: just-began
+      - repair: Wait for the automatic retry to log `finished synchronizing api sessions`.
         command: "@log ziti-router | grep 'synchronizing api sessions' | tail -3"
         run-on: the router's host
-      - do: If the sync never finishes, check the controller's load and the network path to it.
+        for: just-began
+      - check: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
         run-on: the controller's host
-      - do: Upgrade the controller or the router, whichever is older.
+      - prevent: Upgrade the controller or the router, whichever is older.
         warning: back up the controller's database first. Restarting a router drops all of its connections.
-        if: {text: [syncStrategy, sync headers, legacy sync logic]}
+        for: sync-strategy
 
   - id: router-crashed-on-message
     title: Router panicked while handling a controller message
@@ -208,12 +212,12 @@ signatures:
       - cause: The router has a bug.
         check: the panic recurs when the versions match.
     steps:
-      - do: Compare the routers' Version column with the controllers' version.
+      - check: Compare the routers' Version column with the controllers' version.
         command: ziti fabric list routers 'true limit none'
-      - do: Upgrade everything to the same minor version, starting with the controllers.
+      - prevent: Upgrade everything to the same minor version, starting with the controllers.
         run-on: all controllers and routers
         warning: back up the controller databases first. Restarting a router drops all of its connections.
-      - do: If the panic recurs with matching versions, report it with the panic message.
+      - prevent: If the panic recurs with matching versions, report it with the panic message.
     see-also: '`starting ziti router` follows once the router has been restarted.'
 
   - id: router-heartbeat-runner-panic
@@ -229,8 +233,8 @@ signatures:
     capture: [error]
     meaning: The router exited at startup. This is a bug, because an invalid interval falls back to the default.
     steps:
-      - do: Upgrade the router to the latest version.
-      - do: If the panic recurs, report it with `error` and the stack trace.
+      - prevent: Upgrade the router to the latest version.
+      - prevent: If the panic recurs, report it with `error` and the stack trace.
     samples:
       match:
         - '{"error":"already running","file":"github.com/openziti/ziti/v2/router/state/manager.go:1363","level":"panic","msg":"could not start heartbeat runner","time":"2026-11-22T20:02:53.424Z"}'
@@ -253,21 +257,22 @@ signatures:
         check: list the CAs with `ziti edge list cas`.
         confirmed-by: [negative serial number]
     steps:
-      - do: Find the CA whose `fingerprint` matches the logged `kid`.
+      - check: Find the CA whose `fingerprint` matches the logged `kid`.
         command: ziti edge list cas 'limit none' -j
-      - do: >-
+      - check: >-
           If no CA matches, look for that SHA-1 fingerprint among the controllers' certificates and CA bundles, and
           reissue the certificate with the same subject, key and SANs.
         run-on: the controller's host
         warning: a root CA with a different subject or key locks out every router and client.
-      - do: >-
+      - repair: >-
           If a CA matches, reissue its certificate with the same subject and key, so that its client certificates stay
           valid.
         run-on: the host that holds that CA
-      - do: Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.
+      - repair: >-
+          Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.
         command: ziti edge create ca {.newname|a new name} {.cafile|the CA file} --auth
         warning: do not delete the old CA until its clients work with the new one, or they will be locked out.
-      - do: Verify the new CA.
+      - confirm: Verify the new CA.
         command: ziti edge verify ca {.newname|a new name} --cacert {.cafile|the CA file} --cakey {.cakey|the CA key}
     see-also: Affected clients are rejected with `client certificate not issued by a trusted CA`.
 
@@ -291,7 +296,7 @@ signatures:
       - cause: The router cannot reach any controller.
         check: the router also logs `unable to connect controller`.
     steps:
-      - do: Find out why the control channel is down; clients retry automatically once it is restored.
+      - investigate: Find out why the control channel is down; clients retry automatically once it is restored.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
         run-on: the router's host
 
@@ -309,35 +314,39 @@ signatures:
       In 1.6.20, and in 2.0.3 and later, the router keeps running, treats the check as failed and denies any access
       that depends on it. Older versions crash instead.
     causes:
-      - cause: A multi-process posture check has a semantic other than AllOf or AnyOf.
+      - id: invalid-semantic
+        cause: A multi-process posture check has a semantic other than AllOf or AnyOf.
         check: run `ziti edge list posture-checks 'id="ID"' -j`.
         if: {text: [invalid semantic]}
-      - cause: The client has not reported the MAC address or domain that the check requires.
+      - id: mac-check
+        cause: The client has not reported the MAC address or domain that the check requires.
         if: {text: [MacCheck, DomainCheck]}
         headline: 'Router denied access: the client has not reported the MAC address or domain for a posture check'
       - cause: A particular posture response from a client triggers a bug.
         check: read the logged stack trace.
     steps:
-      - do: Find out why the client has not reported its MAC address or domain. It may be outdated or lack permission.
-        if: {text: [MacCheck, DomainCheck]}
-      - do: To stop the stack traces, upgrade the router to 2.0.5 or 2.1.0 (openziti/ziti#4318). The denial is correct.
-        if: {text: [MacCheck, DomainCheck]}
-      - do: Inspect the posture check for missing fields.
+      - investigate: >-
+          Find out why the client has not reported its MAC address or domain. It may be outdated or lack permission.
+        for: mac-check
+      - prevent: >-
+          To stop the stack traces, upgrade the router to 2.0.5 or 2.1.0 (openziti/ziti#4318). The denial is correct.
+        for: mac-check
+      - check: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
-      - do: >-
+      - repair: >-
           Recreate it with `ziti edge create posture-check process-multi`, using AllOf or AnyOf and the same paths,
           `--hash-sigs`, `--signer-fingerprints` and `--role-attributes`. Then swap it into the policies.
         warning: >-
           without the hashes and signers, any binary at that path passes. Add the new check before removing the old
           one, or the policies will admit devices that they should block.
-        if: {text: [invalid semantic]}
-      - do: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
+        for: invalid-semantic
+      - prevent: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
         command: ziti version
         run-on: the router's host
         warning: >-
           upgrading restarts the router and drops its connections. Do not remove the check from the policy to silence
           the error; that opens the service to unchecked devices.
-        if: {not-text: [invalid semantic]}
+        for: not invalid-semantic
     see-also: The client's dial fails with a posture check error.
 
   - id: mfa-answer-not-counted-by-router
@@ -367,16 +376,17 @@ signatures:
         if: {text: [unknown posture response type … ProcessList]}
       - cause: The client sent a posture response type that this router version does not evaluate.
         if: {text: [unknown posture response type], not-text: [ProcessList]}
+      - {id: unknown-posture-response, if: {text: [unknown posture response type]}}
     steps:
-      - do: Ask the user to enter the MFA code again.
+      - repair: Ask the user to enter the MFA code again.
         run-on: the user's device
-        if: {not-text: [unknown posture response type]}
-      - do: If many users are affected, check the router's connections to the controllers.
+        for: not unknown-posture-response
+      - check: If many users are affected, check the router's connections to the controllers.
         command: ziti fabric inspect router-controllers
-        if: {not-text: [unknown posture response type]}
-      - do: Take no action unless a posture check fails. If one does and the client is newer, upgrade the router.
+        for: not unknown-posture-response
+      - repair: Take no action unless a posture check fails. If one does and the client is newer, upgrade the router.
         warning: upgrading restarts the router and drops its connections.
-        if: {text: [unknown posture response type]}
+        for: unknown-posture-response
 
   - id: token-key-unreadable
     title: Router cannot parse a JWT signing key or CA certificate
@@ -396,10 +406,10 @@ signatures:
       - cause: The certificate uses an encoding that Go rejects, such as a negative serial number in Go 1.23 and later.
         confirmed-by: [negative serial number]
     steps:
-      - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
+      - check: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         run-on: each controller's host
-      - do: "If one matches, reissue that controller's certificates:"
+      - repair: "If one matches, reissue that controller's certificates:"
         warning: routers and clients will reject the controller if the CA changes or a SAN is missing.
       - recipe: recipe-controller-certificate
     see-also: >-
@@ -447,10 +457,10 @@ signatures:
       - cause: The controller's database has a dangling reference.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Validate the router data model against the controllers.
+      - check: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - do: If differences remain, resync the router data model.
+      - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
     see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
@@ -478,7 +488,7 @@ signatures:
       - cause: The service account lacks write permission on the directory, or the disk is full.
         check: run `ls -ld` and `df -h` on the directory in `error`.
     steps:
-      - do: >-
+      - check: >-
           Check disk space and permissions, and make the directory in `error` writable. The router retries every 30
           seconds by default.
         command: 'df -h; @list-data ziti-router'

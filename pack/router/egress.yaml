@@ -24,13 +24,13 @@ signatures:
       - cause: The link to the next hop is missing.
         if: {text: [invalid link destination]}
     steps:
-      - do: If `binding` is `edge`, read the hosting application's log at the same time.
+      - check: If `binding` is `edge`, read the hosting application's log at the same time.
         run-on: the hosting tunneler's host
-      - do: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
+      - check: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
-        stage: connect
-      - do: Start the hosting application or the backend server, whichever is down.
+        for: connect-fails
+      - repair: Start the hosting application or the backend server, whichever is down.
     see-also: >-
       The controller logs `route attempt for circuit failed` with the same `circuitId`, and the initiating router and
       the client log the same error, wrapped. `attempt` counts from 0; `attemptNumber` is the controller's count.
@@ -61,10 +61,10 @@ signatures:
       - cause: The router cannot remove old terminators from the controller.
         check: the router logs `remove terminator failed`.
     steps:
-      - do: If the errors are occasional, wait for the controller to remove the terminator.
-      - do: If they persist, list the service's invalid terminators.
+      - repair: If the errors are occasional, wait for the controller to remove the terminator.
+      - check: If they persist, list the service's invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"'
-      - do: Review the list, then delete the invalid terminators.
+      - check: Review the list, then delete the invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"' --fix-invalid
         warning: record any static terminators first; they are not recreated after deletion.
     see-also: The circuit event's failure cause is `ROUTER_ERR_INVALID_TERMINATOR`.
@@ -81,7 +81,8 @@ signatures:
     retried: {subject: [destination]}
     meaning: The dial reached the application that hosts the service, which rejected it.
     causes:
-      - cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
+      - id: dial-tcp
+        cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
         check: the hosting tunneler logs `dial failed` at the same time.
         if: {text: [dial tcp …]}
       - cause: A hosting application built on the C SDK could not reach the backend server.
@@ -93,20 +94,20 @@ signatures:
       - cause: The client and the hosting application disagree on end-to-end encryption.
         check: compare their SDK versions.
         if: {text: [did not receive peer crypto key, crypto method mismatch, failed to establish crypto]}
+      - {id: crypto, if: {text: [crypto]}}
     steps:
-      - do: Read the hosting application's log at the same time for the reason.
+      - investigate: Read the hosting application's log at the same time for the reason.
         run-on: the hosting tunneler's host
-        finds: peer-reason
-      - do: Check that the backend server is running and reachable.
+        for: peer-error-unknown
+      - check: Check that the backend server is running and reachable.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
-        if: {text: [dial tcp …]}
-      - do: Start the backend server, or correct its address in host.v1.
-        assumes: server-down
-        if: {text: [dial tcp …]}
-      - do: Upgrade the client or the hosting application, whichever is older.
+        for: dial-tcp
+      - repair: Start the backend server, or correct its address in host.v1.
+        for: [dial-tcp, server-down]
+      - prevent: Upgrade the client or the hosting application, whichever is older.
         warning: upgrading restarts the application and drops its connections.
-        if: {text: [crypto]}
+        for: crypto
     see-also: >-
       The same error is logged just before at info level, with `connId` and `terminatorAddress`. Go SDK hosts also log
       the `circuitId`; C SDK hosts do not. The circuit event's failure cause is `ROUTER_ERR_GENERIC`; 2.0 and later
@@ -133,15 +134,15 @@ signatures:
       - cause: The host.v1 config does not allow the address, port or protocol.
         check: the hosting tunneler logs `failed to compute destination address`.
     steps:
-      - do: Read the hosting tunneler's log, which is the only one that records the reason.
+      - investigate: Read the hosting tunneler's log, which is the only one that records the reason.
         command: '@log-recent ziti-edge-tunnel 1h | @search hosted_service'
         run-on: the hosting tunneler's host
-        finds: peer-reason
-      - do: Test the connection to the backend server.
+        for: peer-error-unknown
+      - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
-      - do: Start the backend server, or correct its address in host.v1.
-        assumes: server-down
+      - repair: Start the backend server, or correct its address in host.v1.
+        for: server-down
     see-also: >-
       The circuit event's failure cause is `ROUTER_ERR_REJECTED_BY_APPLICATION` in 2.0 and later, and
       `ROUTER_ERR_GENERIC` in earlier versions.
@@ -165,11 +166,11 @@ signatures:
       - cause: The tunneler is still waiting for the backend server, which is offline or behind a firewall.
         check: run `nc -vz -w 5 HOST PORT` on the hosting tunneler's host.
     steps:
-      - do: Check that the hosting application is running and that its host is awake and online.
+      - check: Check that the hosting application is running and that its host is awake and online.
         run-on: the hosting tunneler's host
-      - do: If the application is hung, restart it.
+      - repair: If the application is hung, restart it.
         run-on: the hosting tunneler's host
-      - do: >-
+      - repair: >-
           If the backend server does not respond, fix it. A Go tunneler reports that error in time only if
           `listenOptions.connectTimeout` in host.v1 is below 5s.
     see-also: >-
@@ -191,38 +192,35 @@ signatures:
     causes:
       - cause: The backend server is down or listens on a different address or port.
         check: run `nc -vz HOST PORT` from the router's host or container.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The router cannot resolve the hostname in host.v1.
         check: run `getent hosts NAME` on the router.
-        if: {text: [no such host]}
-        stage: dns
+        if: {text: [no such host], state: dns-fails}
       - cause: The host.v1 config uses `127.0.0.1`, which is the router's own host or container.
         if: {text: [127.0.0.1]}
-      - cause: The router has run out of file descriptors; the backend server is not at fault.
+      - id: too-many-open
+        cause: The router has run out of file descriptors; the backend server is not at fault.
         check: review `LimitNOFILE` for the router's service.
         if: {text: [too many open files]}
     steps:
-      - do: Raise `LimitNOFILE` under `[Service]` (65535 in the package), and restart the router.
+      - prevent: Raise `LimitNOFILE` under `[Service]` (65535 in the package), and restart the router.
         command: 'sudo systemctl edit ziti-router && @restart ziti-router'
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
-        if: {text: [too many open files]}
-      - do: If the limit is reached again, find the service that holds the connections open.
+        for: too-many-open
+      - check: If the limit is reached again, find the service that holds the connections open.
         command: ziti fabric list circuits 'limit none'
-        if: {text: [too many open files]}
-      - do: Test the logged address, from inside the container if the router runs in one.
+        for: too-many-open
+      - check: Test the logged address, from inside the container if the router runs in one.
         command: '@test-port {.host} {.port}'
         run-on: "{.at|the router's host}"
-        stage: connect
-        if: {not-text: too many open files}
-      - do: Start the backend server, or open its port in the firewall.
-        assumes: server-down
-        always: true
-        stage: connect
-        if: {not-text: too many open files}
-      - do: If the address is wrong, correct it in host.v1 or the static terminator. 127.0.0.1 is the router itself.
+        for: [not too-many-open, connect-fails]
+      - repair: Start the backend server, or open its port in the firewall.
+        for: [not too-many-open, connect-fails, server-down, any]
+        risky: true # REVIEW
+      - repair: If the address is wrong, correct it in host.v1 or the static terminator. 127.0.0.1 is the router itself.
         command: ziti edge list service configs {.service}
-        if: {not-text: too many open files}
+        for: not too-many-open
     see-also: >-
       In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
       `ROUTER_ERR_DIAL_TIMED_OUT` for any other network error, even `no such host`. 2.0.0 fixes this by adding
@@ -259,21 +257,23 @@ signatures:
           run `ziti edge list service configs SERVICE` and compare intercept.v1 with `allowedAddresses`,
           `allowedPortRanges` and `allowedProtocols`.
         if: {text: [is not in allowed]}
-      - cause: The client dials through an SDK or proxy mode, so there is no intercepted address to forward.
+      - id: required-but-not
+        cause: The client dials through an SDK or proxy mode, so there is no intercepted address to forward.
         check: host.v1 sets `forwardAddress` or `forwardPort`.
         if: {text: [required but not provided]}
     steps:
-      - do: Dial through an intercept, or set a fixed `address`, `port` and `protocol` in host.v1.
+      - repair: Dial through an intercept, or set a fixed `address`, `port` and `protocol` in host.v1.
         warning: fixed values send every client of this config to that one destination.
-        if: {text: [required but not provided]}
-      - do: Find the service's intercept.v1 and host.v1 configs.
+        for: required-but-not
+      - check: Find the service's intercept.v1 and host.v1 configs.
         command: ziti edge list service configs {.service}
-        always: true
-      - do: >-
+        for: any
+      - repair: >-
           Add {requested|the destination} to `{setting|allowedAddresses}` in host.v1. If it should stay blocked,
           remove it from intercept.v1 instead.
         warning: every identity that can dial a service with this config gains access to what you add.
-        if: {not-text: [required but not provided]}
+        for: not required-but-not
+        risky: true # REVIEW
     see-also: >-
       To edit a config, save it with `ziti edge show config NAME` and apply a copy with `ziti edge update config NAME -f
       FILE`, which replaces all of it. A hosting tunneler logs this error itself, and the router wraps it in
@@ -298,25 +298,29 @@ signatures:
     causes:
       - cause: A static terminator has a mistyped binding or an address without the `tcp:` prefix.
         check: review the Binding and Address columns of `ziti fabric list terminators 'service.name="NAME"'`.
-      - cause: The router's configuration has no `edge:` section or has invalid options under `dialers:`.
+      - id: unable-create-dialer
+        cause: The router's configuration has no `edge:` section or has invalid options under `dialers:`.
         if: {text: [unable to create dialer]}
     steps:
-      - do: >-
+      - repair: >-
           Add the `edge:` section or fix the `dialers:` options in the router's configuration, then restart the
           router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-        if: {text: [unable to create dialer]}
-      - do: Find the terminator with the wrong Binding or Address.
+        for: unable-create-dialer
+      - check: Find the terminator with the wrong Binding or Address.
         command: ziti fabric list terminators 'service="{serviceId}"'
-      - do: Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
+      - repair: >-
+          Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-      - do: Delete the incorrect terminator by ID.
+      - repair: Delete the incorrect terminator by ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           deletion is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications and routers
           manage.
+        risky: true # REVIEW
+        for: any
     see-also: The controller logs `unhandled error code`, followed by the reason.
     samples:
       match:
@@ -344,10 +348,10 @@ signatures:
       - cause: The controller's and the router's link tables are out of sync.
         check: run `ziti fabric validate router-links 'name="ROUTER"'`.
     steps:
-      - do: If the errors are occasional, wait for the controller to reroute.
-      - do: If they persist, validate the router's links against the controller.
+      - repair: If the errors are occasional, wait for the controller to reroute.
+      - check: If they persist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
-      - do: If differences remain, restart the router.
+      - repair: If differences remain, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -372,17 +376,17 @@ signatures:
       - cause: The dial rate exceeds the capacity of 128 workers and a queue of 1,000.
         check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics ROUTERID`.
     steps:
-      - do: Find the unresponsive backend server, whose address precedes `i/o timeout`.
+      - investigate: Find the unresponsive backend server, whose address precedes `i/o timeout`.
         command: "@log-recent ziti-router 1h | grep 'i/o timeout'"
         run-on: the router's host
-      - do: Fix that server so that the queue can drain.
-      - do: >-
+      - repair: Fix that server so that the queue can drain.
+      - repair: >-
           If the load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:` and
           restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-      - do: If the queue still fills, spread the hosted services across more routers.
+      - repair: If the queue still fills, spread the hosted services across more routers.
     see-also: The controller logs `timeout creating routes` 10 seconds later.
 
   - id: router-route-answer-not-sent
@@ -404,9 +408,9 @@ signatures:
       - cause: The control channel is down or congested.
         check: look for control channel errors in the router's log.
     steps:
-      - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
+      - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
-        stage: connect
-      - do: Restore connectivity between the router and the controller.
+        for: connect-fails
+      - repair: Restore connectivity between the router and the controller.
     see-also: The controller logs `timeout creating routes` with the same `circuitId`.

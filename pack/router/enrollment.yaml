@@ -14,7 +14,8 @@ signatures:
     capture: [cause]
     meaning: '`ziti router enroll` exited without making changes.'
     causes:
-      - cause: Enrollment tokens expire after 3 hours by default.
+      - id: token-expired
+        cause: Enrollment tokens expire after 3 hours by default.
         if: {text: [token is expired]}
       - cause: The controller URL in the token is unreachable because of an outage, a firewall or DNS.
         if: {text: [could not retrieve token URL certificate]}
@@ -27,41 +28,46 @@ signatures:
         confirmed-by: [token is malformed]
       - cause: The clock on the router's host is wrong.
         check: run `timedatectl`.
+      - {id: signature-invalid, if: {text: [signature is invalid]}}
+      - {id: token-malformed, if: {text: [token is malformed]}}
+      - {id: signature-invalid-2, if: {text: [signature is invalid, token is malformed]}}
+      - {id: signature-invalid-3, if: {text: [signature is invalid, token is malformed, could not retrieve]}}
     steps:
-      - do: Issue a new enrollment token.
+      - repair: Issue a new enrollment token.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-        if: {text: token is expired}
-      - do: >-
+        for: token-expired
+        risky: true # REVIEW
+      - repair: >-
           Make any proxy or load balancer at the token's URL pass TLS through, so that the router receives the
           controller's own certificate.
-        if: {text: [signature is invalid]}
-      - do: If there is no proxy, issue a new token, which the controller signs with its current key.
+        for: signature-invalid
+      - repair: If there is no proxy, issue a new token, which the controller signs with its current key.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-        if: {text: [signature is invalid]}
-      - do: Copy the token file again; it must hold a single line that starts with `ey`.
-        if: {text: [token is malformed]}
-      - do: Check that the controller URL in the token is reachable, and restore access if it is not.
+        for: signature-invalid
+        risky: true # REVIEW
+      - repair: Copy the token file again; it must hold a single line that starts with `ey`.
+        for: token-malformed
+      - check: Check that the controller URL in the token is reachable, and restore access if it is not.
         command: '@curl -k https://{.host}:{.port}/version'
         run-on: the router's host
-        stage: connect
-        if: {not-text: [signature is invalid, token is expired, token is malformed]}
-      - do: Check the system clock.
+        for: [not token-expired or signature-invalid-2, connect-fails]
+      - check: Check the system clock.
         command: '@show-clock'
         run-on: the router's host
-        if: {not-text: [signature is invalid, token is expired, token is malformed, could not retrieve]}
-      - do: Enroll the router.
+        for: not token-expired or signature-invalid-3
+      - repair: Enroll the router.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-        always: true
-      - do: After enrolling as root, give the files to the service account.
+        for: any
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-        always: true
+        for: any
 
   - id: router-enrolment-no-ca
     title: Router enrollment could not fetch the root CAs
@@ -79,22 +85,22 @@ signatures:
         check: '`curl -k https://HOST:PORT/.well-known/est/cacerts` should return a long base64 string.'
       - cause: The controller's API certificate has expired, or its SANs do not include the address in the token.
         check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates -ext subjectAltName`.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Check that the controller returns its CA bundle as a long base64 string.
+      - check: Check that the controller returns its CA bundle as a long base64 string.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the router's host
-      - do: Check the dates and SANs of the controller's API certificate.
+      - check: Check the dates and SANs of the controller's API certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the router's host
-        stage: tls
-      - do: Fix the problem, then retry enrollment with the same token.
+        for: tls-fails
+      - repair: Fix the problem, then retry enrollment with the same token.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: After enrolling as root, give the files to the service account.
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
 
@@ -129,40 +135,47 @@ signatures:
         if: {text: [failed to load it], not-text: [permission denied]}
       - cause: The controller cannot sign or store the certificate, for example because the cluster has no leader.
         check: read the controller's log.
-      - cause: The user running the command lacks write permission on the key file or its directory.
+      - id: permission-denied
+        cause: The user running the command lacks write permission on the key file or its directory.
         if: {text: [permission denied]}
+      - {id: detected-existing-key, if: {text: [detected existing key … wrong type]}}
+      - {id: wrong-bit-size, if: {text: [wrong bit size, wrong curve type, failed to load it]}}
+      - {id: detected-existing-key-2, if: {text: [detected existing key]}}
+      - {id: could-not-parse, if: {text: [could not parse engine string]}}
+      - {id: http-status-500, if: {text: ['HTTP status [500', 'HTTP status [503']}}
     steps:
-      - do: >-
+      - check: >-
           Check whether the router is already enrolled (`isVerified` is true). If so and it works, no action is
           needed.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-      - do: Enroll again with `-a EC` or `-a RSA` to match the existing key.
+      - repair: Enroll again with `-a EC` or `-a RSA` to match the existing key.
         command: sudo env -C /var/lib/ziti-router ziti router enroll config.yml --jwt {.jwt|the absolute path of the token file} -a EC
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-        if: {text: [detected existing key … wrong type]}
-      - do: Move the key file aside, then enroll again to generate a new key.
+        for: detected-existing-key
+      - repair: Move the key file aside, then enroll again to generate a new key.
         command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
         run-on: the router's host
         warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
-        if: {text: [wrong bit size, wrong curve type, failed to load it], not-text: [permission denied]}
-      - do: After enrolling as root, give the files to the service account.
+        for: [wrong-bit-size, not permission-denied]
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-        if: {text: [detected existing key], not-text: [permission denied]}
-      - do: Give that user write access to the key's directory, and enroll again with the same token.
+        for: [detected-existing-key-2, not permission-denied]
+      - repair: Give that user write access to the key's directory, and enroll again with the same token.
         run-on: the router's host
-        if: {text: [permission denied]}
-      - do: Correct the `--engine` value, and enroll again with the same token.
+        for: permission-denied
+      - repair: Correct the `--engine` value, and enroll again with the same token.
         run-on: the router's host
-        if: {text: [could not parse engine string]}
-      - do: Find this request's error in the controller's log, fix it, and enroll again with the same token.
-        if: {text: ['HTTP status [500', 'HTTP status [503']}
-      - do: If the token was already used or replaced, issue a new one and enroll with it.
+        for: could-not-parse
+      - investigate: Find this request's error in the controller's log, fix it, and enroll again with the same token.
+        for: http-status-500
+      - repair: If the token was already used or replaced, issue a new one and enroll with it.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        risky: true # REVIEW
 
   - id: router-enrolment-with-identity-token
     title: Router enrollment used an identity's token
@@ -181,20 +194,22 @@ signatures:
       - cause: The `--jwt` file came from `ziti edge create identity` instead of `ziti edge create edge-router`.
         check: the token's `em` claim is `ott` instead of `erott`.
     steps:
-      - do: Create an edge router to get a router token. Add `-t` if it has a tunnel listener.
+      - repair: Create an edge router to get a router token. Add `-t` if it has a tunnel listener.
         command: ziti edge create edge-router {.router} -o router.jwt
-      - do: Enroll the router with that token.
+      - repair: Enroll the router with that token.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: After enrolling as root, give the files to the service account.
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-      - do: If the edge router already exists, get its token by re-enrolling it instead.
+      - repair: If the edge router already exists, get its token by re-enrolling it instead.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        risky: true # REVIEW
+        for: any
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
@@ -218,19 +233,20 @@ signatures:
         check: run `df -h` and `mount`.
         confirmed-by: [no space left on device, read-only file system]
     steps:
-      - do: Check disk space and permissions, and make the logged path writable.
+      - check: Check disk space and permissions, and make the logged path writable.
         command: 'df -h; @list-data ziti-router'
         run-on: the router's host
-      - do: Issue a new enrollment token, which is valid for 3 hours.
+      - repair: Issue a new enrollment token, which is valid for 3 hours.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates.
-      - do: Enroll the router with the new token.
+        risky: true # REVIEW
+      - repair: Enroll the router with the new token.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: Restore ownership of the files to the service account and restart the router.
+      - repair: Restore ownership of the files to the service account and restart the router.
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -251,13 +267,13 @@ signatures:
       - cause: The `--jwt` flag was omitted.
         check: the logged path is empty.
     steps:
-      - do: Enroll again, passing the correct path to `--jwt`.
+      - repair: Enroll again, passing the correct path to `--jwt`.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: After enrolling as root, give the files to the service account.
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
 
@@ -295,27 +311,28 @@ signatures:
         if: {text: [waiting for], not-text: ['https://…:']}
       - cause: No hostname follows `https://`, so the variable for it is unset in `ziti.env` or `.env`.
         if: {text: ['https://:']}
-      - cause: The controller's container is not running, or its hostname does not resolve in the router's container.
+      - id: https
+        cause: The controller's container is not running, or its hostname does not resolve in the router's container.
         check: run `docker compose ps` and `docker compose logs`.
         if: {text: ['https://…:'], not-text: ['https://:']}
     steps:
-      - do: Check that the controller's container is running, and start it if it is not.
+      - check: Check that the controller's container is running, and start it if it is not.
         command: docker ps -a
         run-on: the container host
-        if: {text: ['https://…:'], not-text: ['https://:']}
-      - do: Check the environment file's owner and whether it sets the controller's address.
+        for: https
+      - check: Check the environment file's owner and whether it sets the controller's address.
         command: >-
           docker exec {.container|the controller container}
           sh -c 'ls -l /persistent/ziti.env; grep ADVERTISED /persistent/ziti.env'
         run-on: the container host
-      - do: With Compose, set any missing address in `.env`, in the Compose file's directory.
+      - repair: With Compose, set any missing address in `.env`, in the Compose file's directory.
         run-on: the container host
-      - do: >-
+      - repair: >-
           If `ziti.env` is empty and bind-mounted from the host, give it to the container's user: 2171, or 1000 in older
           images.
         command: sudo chown {.uid|the user ID} ziti.env
         run-on: the container host, in the directory that holds the file
-      - do: >-
+      - repair: >-
           Recreate the controller's container and then the router's, keeping their volumes. The controller writes
           `ziti.env` only until it is initialized; after that, correct the file by hand first.
         run-on: the container host
@@ -335,14 +352,16 @@ diagnoses:
       and the time when the token was used.
     cause: Issuing a new enrollment token invalidated the old certificate, and the token has not been used yet.
     remedy:
-      - do: >-
+      - check: >-
           Check whether the token is still valid (`enrollmentExpiresAt`) and whether another administrator is already
           enrolling the router.
         command: ziti edge list edge-routers 'limit none' -j
-      - do: 'If not, re-enroll the router:'
+      - repair: 'If not, re-enroll the router:'
         warning: a new token replaces the one that was issued.
+        risky: true # REVIEW
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
+        risky: true # REVIEW
     confirm:
       - command: ziti edge list edge-routers 'limit none' -j
         expect: '`isVerified` is false for the router'

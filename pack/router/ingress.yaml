@@ -20,8 +20,8 @@ signatures:
       - cause: Payloads are being lost on the links between the routers.
         check: look for forwarding errors in the routers' logs.
     steps:
-      - do: Ignore occasional occurrences.
-      - do: If it happens often, check the controller's log for route timeouts.
+      - repair: Ignore occasional occurrences.
+      - check: If it happens often, check the controller's log for route timeouts.
         command: "@log-recent ziti-controller 1h | grep 'timeout creating routes'"
         run-on: the controller's host
     see-also: >-
@@ -41,17 +41,18 @@ signatures:
     retried: {subject: [service, token]}
     meaning: The controller rejected or could not create the circuit, so the dial failed.
     causes:
-      - cause: >-
+      - id: timeout-waiting-for
+        cause: >-
           The controller was slow or unreachable. The timeout is 30s for SDK clients; the built-in tunneler uses
           `dialOptions.connectTimeoutSeconds` from intercept.v1, 5s by default.
         check: read the controller's log at that time. A `connectTimeoutSeconds` of 0 fails immediately.
         if: {text: [timeout waiting for message reply]}
     steps:
-      - do: Check the controller's log to find out why it did not respond in time.
+      - investigate: Check the controller's log to find out why it did not respond in time.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        if: {text: [timeout waiting for message reply]}
-      - do: Troubleshoot the reason shown in the `error` field.
+        for: timeout-waiting-for
+      - repair: Troubleshoot the reason shown in the `error` field.
     see-also: >-
       In 1.3 and later, `_context` ends in `i{CLIENT/…}`, where CLIENT is the identity ID (Go SDK) or
       `ziti-sdk-c[N]@HOSTNAME` (C SDK); 2.0 adds `identityId`. `connId` matches `conn[CONTEXT.CONNID/…]` in the C
@@ -83,14 +84,15 @@ signatures:
       - cause: In an HA cluster, the controller that issued the client's legacy API session is offline.
         check: compare `ctrlId` in nearby messages.
     steps:
-      - do: Check the Online column for this router.
+      - check: Check the Online column for this router.
         command: ziti edge list edge-routers 'limit none'
-      - do: If the command fails or the router is offline, start the controller or restore the path to its control port.
-      - do: If the router is online but new clients still fail, restart it.
+      - repair: >-
+          If the command fails or the router is offline, start the controller or restore the path to its control port.
+      - repair: If the router is online but new clients still fail, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-      - do: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
+      - prevent: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
         run-on: the router's host
         warning: >-
           upgrading restarts the router and drops its connections. Do not upgrade it to 2.x until all controllers run
@@ -129,20 +131,24 @@ signatures:
       - cause: The identity or service was deleted, or the router data model is stale or empty.
         check: the same identity and service work through other routers.
         if: {text: [identity not found by id, service not found by id]}
+      - {id: posture-check, if: {text: [posture check, not found by id]}}
+      - {id: posture-check-2, if: {text: [posture check]}}
     steps:
-      - do: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
+      - check: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
         command: ziti edge policy-advisor identities {identityId} {.service} -q
-      - do: If the identity should have access but does not, create a service policy. For a host, change Dial to Bind.
+      - repair: >-
+          If the identity should have access but does not, create a service policy. For a host, change Dial to Bind.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{.service} --identity-roles @{identityId}
         warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
-        if: {not-text: [posture check, not found by id]}
-      - do: Look up the posture check and have the user satisfy it (MFA, process or operating system).
+        for: not posture-check
+        risky: true # REVIEW
+      - check: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks 'true limit none'
-        if: {text: [posture check]}
-      - do: If the policies are correct, validate the router data model.
+        for: posture-check-2
+      - check: If the policies are correct, validate the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - do: If it differs from the controller's, resync the router data model.
+      - repair: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
     see-also: >-
@@ -177,14 +183,14 @@ signatures:
       - cause: The router is missing the token's signing key.
         confirmed-by: [public key not found, signature is invalid]
     steps:
-      - do: Restart the client.
+      - repair: Restart the client.
         run-on: the client's host
-      - do: If the error recurs, upgrade the client.
+      - repair: If the error recurs, upgrade the client.
         run-on: the client's host
-      - do: If every client of one router fails, check its data model for stale signing keys.
+      - check: If every client of one router fails, check its data model for stale signing keys.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - do: If it differs from the controller's, resync the router data model.
+      - repair: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
     see-also: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
@@ -207,15 +213,16 @@ signatures:
       - cause: The client uses a legacy API session.
         check: review the OIDC settings of the client's SDK.
         confirmed-by: [requires an OIDC API session]
-      - cause: The service name is mistyped, or the service was only just created.
+      - id: service-not-found
+        cause: The service name is mistyped, or the service was only just created.
         check: run `ziti edge list services 'name="NAME"'`.
         if: {text: [service not found by name]}
     steps:
-      - do: Check that a service with exactly this name exists.
+      - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{serviceName}"'
-        if: {text: [service not found by name]}
-      - do: Configure the client to authenticate with OIDC or to use the V1 dial path.
-        if: {not-text: [service not found by name]}
+        for: service-not-found
+      - repair: Configure the client to authenticate with OIDC or to use the V1 dial path.
+        for: not service-not-found
 
   - id: client-login-unknown-to-router
     title: Router rejected a client with an unknown API session
@@ -239,11 +246,11 @@ signatures:
       - cause: In an HA cluster, the client authenticated with a controller that this router is not connected to.
         check: run `ziti fabric inspect connected-routers`.
     steps:
-      - do: If one client is still rejected after a minute, restart it so that it re-authenticates.
+      - repair: If one client is still rejected after a minute, restart it so that it re-authenticates.
         run-on: the client's host
-      - do: If all clients are rejected, check the Online column for this router.
+      - check: If all clients are rejected, check the Online column for this router.
         command: ziti edge list edge-routers 'limit none'
-      - do: If the router is online and still rejects all clients, restart it.
+      - repair: If the router is online and still rejects all clients, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -264,7 +271,7 @@ signatures:
     retried: {subject: [error]}
     meaning: The edge listener dropped an incoming connection during setup, for the reason in the error.
     steps:
-      - do: If a client cannot connect, compare this error with the one in the client's log at the same time.
+      - check: If a client cannot connect, compare this error with the one in the client's log at the same time.
         run-on: the client's host
     samples:
       match:
@@ -294,9 +301,9 @@ signatures:
       - cause: The client has no certificate of its own, and the router is older than 1.5.1.
         check: clients enrolled with a token can connect.
     steps:
-      - do: Restart the client so that it re-authenticates.
+      - repair: Restart the client so that it re-authenticates.
         run-on: the client's host
-      - do: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
+      - prevent: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
         warning: back up the database first. Upgrading restarts each router and drops its connections.
     see-also: C SDK clients log the same error after `connect rejected:`.
 
@@ -316,12 +323,12 @@ signatures:
       - cause: The router's clock is wrong.
         check: run `date -u` on the router.
     steps:
-      - do: Check the router's clock and correct it if necessary.
+      - check: Check the router's clock and correct it if necessary.
         command: '@show-clock'
         run-on: the router's host
-      - do: If the clock is correct, create a new enrollment token. The device keeps its identity and policies.
+      - repair: If the clock is correct, create a new enrollment token. The device keeps its identity and policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o identity.jwt
-      - do: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
+      - repair: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt identity.jwt --out {.identity}-new.json
         run-on: the client's host
 
@@ -338,10 +345,10 @@ signatures:
       According to the router's clock, the short-lived certificate of the client's API session has expired or is not
       yet valid. The identity does not need to be re-enrolled.
     steps:
-      - do: Check the clocks for skew, and correct them if necessary.
+      - check: Check the clocks for skew, and correct them if necessary.
         command: '@show-clock'
         run-on: the router's host and the controllers' hosts
-      - do: If the clocks agree, restart the client so that it requests a new certificate.
+      - repair: If the clocks agree, restart the client so that it requests a new certificate.
         run-on: the client's host
     samples:
       match:
@@ -368,20 +375,22 @@ signatures:
       to the configured service.
     causes:
       - cause: The reason is shown in `error creating circuit (…)` or `error creating session (…)`.
-      - cause: The router is not connected to a controller, or the controller did not respond.
+      - id: ctrl-not-ready
+        cause: The router is not connected to a controller, or the controller did not respond.
         check: look for control channel errors in the router's log.
         if: {text: [ctrl not ready, failed to send CircuitRequest]}
       - cause: The listener is configured with the wrong service name.
         check: review the listener's `service:` option.
         confirmed-by: [service with id]
+      - {id: service-with-id, if: {text: [service with id]}}
     steps:
-      - do: Restore the router's connection to a controller.
-        if: {text: [ctrl not ready, failed to send CircuitRequest]}
-      - do: Troubleshoot the reason shown in `error creating circuit (…)` or `error creating session (…)`.
-        if: {not-text: [service with id]}
-      - do: Check that the service in the listener's `service:` option exists.
+      - repair: Restore the router's connection to a controller.
+        for: ctrl-not-ready
+      - repair: Troubleshoot the reason shown in `error creating circuit (…)` or `error creating session (…)`.
+        for: not service-with-id
+      - check: Check that the service in the listener's `service:` option exists.
         command: ziti fabric list services 'name="{.service}" or id="{.service}"'
-      - do: If the name is wrong, correct it and restart the router.
+      - repair: If the name is wrong, correct it and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.

@@ -51,85 +51,89 @@ signatures:
     causes:
       - cause: The peer advertises a malformed link address.
         if: {text: [error parsing link address]}
-      - cause: The interface or address in this router's `link.dialers.bind` no longer exists.
+      - id: no-network-interface
+        cause: The interface or address in this router's `link.dialers.bind` no longer exists.
         if: {text: [no network interface found]}
       - cause: The peer router is down or restarting.
         check: review the Online column of `ziti fabric list routers`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The peer's advertised address is unreachable because it is private, firewalled or not port-forwarded.
         check: >-
           find the address in the Listeners column of `ziti fabric list routers`, or in `new potential link` with the
           same `linkKey`.
-        stage: connect
         after: [link-address-changed]
-      - cause: >-
+        if: {state: connect-fails}
+      - id: eof
+        cause: >-
           The peer closed the connection because the dial reached the wrong router or this router could not be
           verified.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
-      - cause: The server certificate of that router, or a CA in its chain, is past its expiry date.
+      - id: after
+        cause: The server certificate of that router, or a CA in its chain, is past its expiry date.
         check: compare `current time` in the error with the real time.
-        if: {text: [is after]}
-        stage: tls
+        if: {text: [is after], state: tls-fails}
       - cause: This router could not verify the peer's certificate.
         check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
-        if: {text: [x509], not-text: [is after]}
-        stage: tls
+        if: {text: [x509], not-text: [is after], state: tls-fails}
       - cause: The routers share a link group but are not meant to link.
         check: compare `groups` under `link.dialers` and `link.listeners` on both routers.
+      - {id: after-2, if: {text: [is after]}}
     steps:
-      - do: Restore the interface or address named in the error; the router redials automatically.
+      - repair: Restore the interface or address named in the error; the router redials automatically.
         run-on: the router's host
-        if: {text: [no network interface found]}
-      - do: Find the peer router's name and address.
+        for: no-network-interface
+      - check: Find the peer router's name and address.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
-        if: {text: [is after]}
-      - do: >-
+        for: after
+      - repair: >-
           Restart it with `--extend` (the default in the Linux package) to renew its certificates.
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops all connections through that router. If its client certificate has expired too, it cannot
           reconnect; re-enroll it instead.
-        if: {text: [is after]}
-      - do: Confirm that the link comes up; the next dial can take five minutes.
+        for: after
+      - check: Confirm that the link comes up; the next dial can take five minutes.
         command: ziti fabric list links 'true limit none'
-        if: {text: [is after]}
-      - do: >-
+        for: after
+      - check: >-
           Check in the Listeners column that the address of {target|the peer router} is its own and leads to that
           router.
         command: ziti fabric list routers 'limit none'
-        if: {text: [EOF, connection reset by peer]}
-      - do: >-
+        for: eof
+      - repair: >-
           If it does not, correct the DNS record, the port forwarding or `link.listeners.advertise`, which needs a
           restart.
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
           and earlier, restart the routers that dial it too.
-        if: {text: [EOF, connection reset by peer]}
-      - do: If it does, read why the peer rejected the link.
+        for: eof
+      - check: If it does, read why the peer rejected the link.
         command: "@log ziti-router | grep -E 'router id mismatch|unable to verify|connection handler error' | tail"
         run-on: the other router's host
-        if: {text: [EOF, connection reset by peer]}
-      - do: Check that the peer router is online, and find its advertised address in the Listeners column.
+        for: eof
+      - check: Check that the peer router is online, and find its advertised address in the Listeners column.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
-        if: {not-text: [is after, EOF, connection reset by peer]}
-      - do: Check that the advertised address is reachable.
+        for: not eof or after-2
+      - check: Check that the advertised address is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
-        stage: connect
-      - do: If it is unreachable, open or forward the link listener's port.
+        for: connect-fails
+      - repair: If it is unreachable, open or forward the link listener's port.
         run-on: the other router's host
-        stage: connect
-      - do: If the address is wrong, correct `link.listeners.advertise` and restart the router.
+        for: connect-fails
+        risky: true # REVIEW
+      - repair: If the address is wrong, correct `link.listeners.advertise` and restart the router.
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
           and earlier, restart the routers that dial it too.
-        if: {not-text: [is after, EOF, connection reset by peer]}
-      - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
+        for: not eof or after-2
+      - repair: >-
+          If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
         warning: each router also loses its links to every other router that shares no group with it.
     see-also: >-
@@ -165,10 +169,9 @@ signatures:
       - cause: The link is too congested to deliver heartbeats.
         check: both routers are up, and `link.LINKID.queue_time` is high in `ziti fabric inspect metrics`.
     steps:
-      - do: Check whether the link is back up; routers re-establish links automatically.
+      - check: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links 'true limit none'
-        finds: recovery
-      - do: If it is not, check whether the peer router is online, and restore it or the network path to it.
+      - check: If it is not, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers 'true limit none'
     see-also: '`link closed` follows, then `{quote:link-up}` on recovery.'
 
@@ -195,7 +198,7 @@ signatures:
       - cause: This router closed the link itself.
         if: {text: [use of closed network connection]}
     steps:
-      - do: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
+      - check: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
         command: ziti fabric list links 'true limit none'
     see-also: '`link closed` follows.'
 
@@ -222,17 +225,19 @@ signatures:
       - cause: This router was enrolled under a new ID, and its peers still dial the old ID.
         check: '`ziti fabric list routers` shows the old router as offline.'
     steps:
-      - do: Look for duplicate addresses in the Listeners column.
+      - check: Look for duplicate addresses in the Listeners column.
         command: ziti fabric list routers 'limit none'
-      - do: Set `link.listeners.advertise` to an address and port that reach only that router, then restart it.
+      - repair: Set `link.listeners.advertise` to an address and port that reach only that router, then restart it.
         command: '@restart ziti-router'
         run-on: one of the two routers
         warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
-      - do: If the old router has been decommissioned, delete it.
+      - repair: If the old router has been decommissioned, delete it.
         command: ziti edge delete edge-router {.old-router-id|the ID of the old router}
         warning: >-
           this cannot be undone. A router that is still running will be locked out, and the services that it hosts
           will go down.
+        risky: true # REVIEW
+        for: any
     see-also: The dialing router logs `error dialing link` with `EOF`.
 
   - id: link-not-accepted
@@ -270,13 +275,14 @@ signatures:
       - cause: The link listener had just closed, or the peer disconnected.
         confirmed-by: [link listener is closed, EOF]
     steps:
-      - do: Check whether the link is up now; the peer redials automatically.
+      - check: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links 'true limit none'
-      - do: If the link is still down, check whether a controller rejected the peer's certificate.
+      - check: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host
-      - do: If so, re-enroll or stop the peer. Otherwise, restore this router's connection to a controller.
+      - repair: If so, re-enroll or stop the peer. Otherwise, restore this router's connection to a controller.
         warning: re-enrolling invalidates the peer's certificate, and stopping it drops all of its connections.
+        risky: true # REVIEW
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router
@@ -300,9 +306,9 @@ signatures:
       - cause: The control channel was congested or dropped again immediately.
         check: look for `unable to connect controller` or `disconnected` nearby.
     steps:
-      - do: Check whether the controller is missing any of the router's links.
+      - check: Check whether the controller is missing any of the router's links.
         command: ziti fabric validate router-links 'name="{.router}"'
-      - do: If links are missing, restart the router during a quiet period so that it reports them again.
+      - repair: If links are missing, restart the router during a quiet period so that it reports them again.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -325,10 +331,10 @@ signatures:
       - cause: Dials to many slow or unreachable routers are piling up.
         check: count the `error dialing link` messages.
     steps:
-      - do: If this persists, use link groups to reduce the number of links.
+      - repair: If this persists, use link groups to reduce the number of links.
         run-on: the routers' hosts
         warning: routers that share no group lose their link.
-      - do: >-
+      - prevent: >-
           If you need all of the links, raise `forwarder.linkDialQueueLength` (default 1000) and
           `forwarder.linkDialWorkerCount` (default 32), then restart the router.
         command: '@restart ziti-router'
@@ -374,9 +380,9 @@ signatures:
       The control channel was down or congested. The controller's link table can be stale until the router retries or
       reconnects.
     steps:
-      - do: If this persists, check whether the router is connected to the controller in `ctrlId`.
+      - check: If this persists, check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
-      - do: Once it is connected, validate the router's links against the controller.
+      - check: Once it is connected, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
     samples:
       match:
@@ -410,9 +416,9 @@ signatures:
     capture: [linkId, routerId, error]
     meaning: A payload, acknowledgment or control message was malformed, so it was dropped or left out of usage metrics.
     steps:
-      - do: If this recurs, compare the versions of the routers at both ends of the link.
+      - check: If this recurs, compare the versions of the routers at both ends of the link.
         command: ziti fabric list routers 'true limit none'
-      - do: If the versions match, report the message as a bug.
+      - prevent: If the versions match, report the message as a bug.
     samples:
       match:
         - '{"linkId":"5LXnjQEcgKMM2xT4BFj3pD","routerId":"r9Kd","file":"github.com/openziti/ziti/v2/router/handler_link/ack.go:49","level":"error","msg":"error unmarshalling ack","time":"2026-11-22T20:02:53.424Z"}'

@@ -23,7 +23,7 @@ signatures:
       - cause: The network is slow, or the peer is overloaded.
         check: review `ctrl.queue_time:ROUTERID` in `ziti fabric inspect metrics`.
     steps:
-      - do: If this persists, check the peer's load and the network path before the channel drops and dials fail.
+      - check: If this persists, check the peer's load and the network path before the channel drops and dials fail.
         command: ziti fabric inspect metrics
 
   - id: router-without-controller-list
@@ -108,9 +108,9 @@ signatures:
     harmless-note: This is harmless if the router is meant only to accept links.
     meaning: A controller asked this 1.x router to dial a link, but its configuration has no `link.dialers` entry.
     steps:
-      - do: 'If the router should dial links, add a `binding: transport` entry under `link.dialers`.'
+      - repair: 'If the router should dial links, add a `binding: transport` entry under `link.dialers`.'
         run-on: the router's host
-      - do: Restart the router to apply the change.
+      - repair: Restart the router to apply the change.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -217,7 +217,7 @@ signatures:
       - cause: The sender and controller versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
-      - do: If the error recurs, compare versions and upgrade the older component.
+      - check: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers 'true limit none'
 
   - id: connect-events-not-queued
@@ -247,10 +247,10 @@ signatures:
     capture: [routerId, error]
     meaning: When a router connected, the controller could not create the worker pool for that router's connect events.
     steps:
-      - do: Start the controller if systemd has not already restarted it.
+      - repair: Start the controller if systemd has not already restarted it.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: Report the error as a bug; no setting causes it.
+      - prevent: Report the error as a bug; no setting causes it.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:57","level":"fatal","msg":"failed to create connect events pool","routerId":"Xq3TbW9k","time":"2026-11-22T20:02:53.424Z"}'
@@ -282,7 +282,7 @@ signatures:
       - cause: The sender and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
-      - do: If the error recurs, compare versions and upgrade the older component.
+      - check: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers 'true limit none'
 
   - id: router-tunneler-data-unreadable
@@ -298,15 +298,18 @@ signatures:
     meaning: >-
       The config in `configId`, or the `appData` of the router's identity, is not a JSON object. The built-in tunneler
       continues without it.
+    causes:
+      - {id: config-data, if: {text: [config data]}}
+      - {id: app-data, if: {text: [app data]}}
     steps:
-      - do: Inspect the config's `data`.
+      - check: Inspect the config's `data`.
         command: ziti edge list configs 'id="{configId}"' -j
-        if: {text: [config data]}
-      - do: Inspect the `appData` of the router's identity.
+        for: config-data
+      - check: Inspect the `appData` of the router's identity.
         command: ziti edge list identities 'id="{identity}"' -j
-        if: {text: [app data]}
-      - do: Replace the invalid value with a JSON object.
-        always: true
+        for: app-data
+      - repair: Replace the invalid value with a JSON object.
+        for: any
     samples:
       match:
         - '{"error":"unexpected end of JSON input","file":"github.com/openziti/ziti/router/xgress_edge_tunnel/tunneler.go:201","level":"error","msg":"failed to unmarshal config data","time":"2026-11-22T20:02:53.424Z"}'

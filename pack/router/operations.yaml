@@ -20,16 +20,16 @@ signatures:
         check: run `sudo ss -ltnp` and `ip addr`.
         confirmed-by: [address already in use, cannot assign requested address]
     steps:
-      - do: Find the process that is using the port.
+      - check: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: the router's host
-      - do: Free the port, or correct `edge.apiProxy.listener`.
+      - repair: Free the port, or correct `edge.apiProxy.listener`.
         run-on: the router's host
         warning: do not stop another process until you know what depends on it.
-      - do: If the proxy is not needed, remove `edge.apiProxy`.
+      - repair: If the proxy is not needed, remove `edge.apiProxy`.
         run-on: the router's host
         warning: clients that can reach the controller's API only through this router will lose access.
-      - do: Start the router if systemd has not already restarted it.
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the router's host
 
@@ -48,19 +48,20 @@ signatures:
     capture: [error]
     meaning: A component such as the health checker could not be created, so the router exited.
     causes:
-      - cause: A `healthChecks` setting is invalid, such as an interval of 0.
+      - id: health-checker
+        cause: A `healthChecks` setting is invalid, such as an interval of 0.
         check: run `grep -n -A10 healthChecks CONFIG`.
         if: {text: [health checker]}
     steps:
-      - do: Find the `healthChecks` section, and remove it to use the defaults.
+      - check: Find the `healthChecks` section, and remove it to use the defaults.
         command: sudo grep -n -A10 healthChecks {.config|the configuration file}
         run-on: the router's host
-        if: {text: [health checker]}
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+        for: health-checker
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the router's host
-      - do: If the error persists, report it as a bug.
+        for: any
+      - prevent: If the error persists, report it as a bug.
 
   - id: router-tunnel-listener-options-invalid
     title: Router's tunnel listener has an invalid option
@@ -73,9 +74,9 @@ signatures:
     capture: [error]
     meaning: The router could not load the options of its built-in tunneler, and exited.
     steps:
-      - do: 'Correct the option that `error` names, under `binding: tunnel` in the configuration.'
+      - repair: 'Correct the option that `error` names, under `binding: tunnel` in the configuration.'
         run-on: the router's host
-      - do: Start the router if systemd has not already restarted it.
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the router's host
     samples:
@@ -97,10 +98,10 @@ signatures:
       - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
         check: run `grep -n -A4 '^proxy' CONFIG`.
     steps:
-      - do: 'Nest `type: http` and `address: HOST:PORT` under `proxy:`.'
+      - repair: 'Nest `type: http` and `address: HOST:PORT` under `proxy:`.'
         command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
         run-on: the router's host
-      - do: Restart the router.
+      - repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -125,9 +126,9 @@ signatures:
       - cause: The router already has an outbound control channel to that controller.
         if: {text: [already connected on another channel]}
     steps:
-      - do: Check whether the router is connected; if so, no action is needed.
+      - check: Check whether the router is connected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
-      - do: If it is not, fix the problem in `error`; the controller redials automatically.
+      - repair: If it is not, fix the problem in `error`; the controller redials automatically.
 
   - id: router-greeting-not-sent
     title: Router's edge hello exchange with the controller failed
@@ -151,10 +152,9 @@ signatures:
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [unmarshal]
     steps:
-      - do: Check whether the router has reconnected; if so, no action is needed.
+      - check: Check whether the router has reconnected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
-        finds: recovery
-      - do: If clients are still not offered this router, restart it.
+      - repair: If clients are still not offered this router, restart it.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -175,13 +175,13 @@ signatures:
       - cause: This router version does not support the config type.
         check: compare `configType` with `configs` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
     steps:
-      - do: List the `configs` assigned to the router.
+      - check: List the `configs` assigned to the router.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-      - do: Remove the config of type `configType` by listing only the configs to keep.
+      - repair: Remove the config of type `configType` by listing only the configs to keep.
         command: ziti edge update edge-router {.router} --config {.config-to-keep|the config to keep}
         versions: '>=2.1'
         warning: this replaces the whole list, so any config that you omit is removed.
-      - do: If the config is needed, upgrade the router to a version that supports its type.
+      - prevent: If the config is needed, upgrade the router to a version that supports its type.
         run-on: the router's host
         warning: upgrading restarts the router and drops its connections.
     see-also: >-
@@ -200,9 +200,9 @@ signatures:
       The router translated the section for `baseType` to a version that it does not support, which is a bug. It
       applies neither that section nor a controller-managed config of the same type.
     steps:
-      - do: Return to the last router version that worked.
+      - repair: Return to the last router version that worked.
         run-on: the router's host
-      - do: Report the message as a bug, including `baseType`, `version` and `supported`.
+      - prevent: Report the message as a bug, including `baseType`, `version` and `supported`.
     samples:
       match:
         - '{"baseType":"router.link","file":"github.com/openziti/ziti/v2/router/managedconfig/registry.go:542","level":"error","msg":"local config at unsupported version; nothing applied (likely a programming error in the YAML translator)","time":"2026-11-22T20:02:53.424Z","version":2}'
@@ -464,11 +464,10 @@ signatures:
       - cause: The network path to the controller failed.
         check: '`unable to connect controller` errors follow.'
     steps:
-      - do: Check whether the router has reconnected.
+      - investigate: Check whether the router has reconnected.
         command: "@log ziti-router | grep -E '{quote:router-connected}|unable to connect controller' | tail -3"
         run-on: the router's host
-        finds: recovery
-      - do: If it has not, start the controller or restore the network path to it.
+      - repair: If it has not, start the controller or restore the network path to it.
     see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
   - id: tunnel-geneve-not-started
@@ -491,26 +490,28 @@ signatures:
       - cause: The router is missing the CAP_NET_RAW capability.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: ['- fd', operation not permitted]}
+      - {id: operation-not-permitted, if: {text: [operation not permitted]}}
     steps:
-      - do: Find the process or interface that is using UDP port 6081.
+      - check: Find the process or interface that is using UDP port 6081.
         command: '@show-port 6081; ip -d link show type geneve'
         run-on: the router's host
-        if: {not-text: [operation not permitted]}
-      - do: If the port is in use, free it.
+        for: not operation-not-permitted
+      - repair: If the port is in use, free it.
         run-on: the router's host
         warning: do not stop another process until you know what depends on it.
-        if: {not-text: [operation not permitted]}
-      - do: Add `AmbientCapabilities=CAP_NET_RAW` under `[Service]`, keeping the existing capabilities.
+        for: not operation-not-permitted
+      - repair: Add `AmbientCapabilities=CAP_NET_RAW` under `[Service]`, keeping the existing capabilities.
         command: sudo systemctl edit ziti-router
         run-on: the router's host
-        if: {text: [operation not permitted]}
-      - do: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
+        for: operation-not-permitted
+        risky: true # REVIEW
+      - repair: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
         run-on: the router's host
-      - do: Restart the router.
-        always: true
+      - repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+        for: any
 
   - id: tunnel-geneve-packet-lost
     title: Router dropped a Geneve packet

@@ -23,52 +23,56 @@ signatures:
         check: run `ls -l` on the paths under `identity`.
       - cause: The paths are relative, and the router started in a different directory.
         check: compare the path in `error` with `systemctl show ziti-router -p WorkingDirectory`.
-      - cause: The service account cannot read the files, for example because enrollment ran as root.
+      - id: permission-denied
+        cause: The service account cannot read the files, for example because enrollment ran as root.
         check: run `ls -l` on the files.
         if: {text: [permission denied]}
       - cause: A file is empty or truncated, for example because the disk filled up.
         check: inspect it with `ls -l`.
-      - cause: The `identity` section or its `key` setting is missing.
+      - id: identity-section-not
+        cause: The `identity` section or its `key` setting is missing.
         if: {text: [identity section not found, no key specified]}
+      - {id: no-such-file, if: {text: [no such file or directory]}}
     steps:
-      - do: Add the `identity` section, with the paths of the router's `cert`, `server_cert`, `key` and `ca` files.
+      - repair: Add the `identity` section, with the paths of the router's `cert`, `server_cert`, `key` and `ca` files.
         run-on: the affected host
-        if: {text: [identity section not found, no key specified]}
-      - do: Check that the identity files exist and who owns them.
+        for: identity-section-not
+      - check: Check that the identity files exist and who owns them.
         command: '@list-data ziti-router'
         run-on: the affected host
-      - do: If root or another user owns them, restore ownership to the service account.
-        if: {not-text: [no such file or directory]}
+      - repair: If root or another user owns them, restore ownership to the service account.
         command: '@restore-owner ziti-router'
         run-on: the affected host
-      - do: If the router has never been enrolled, enroll it.
-        if: {not-text: [permission denied]}
+        for: not no-such-file
+      - repair: If the router has never been enrolled, enroll it.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the affected host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: After enrolling as root, give the files to the service account.
-        if: {not-text: [permission denied]}
+        for: not permission-denied
+      - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the affected host
-      - do: >-
+        for: not permission-denied
+      - repair: >-
           If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
           `ca`.
         run-on: the affected host
-        if: {not-text: [permission denied]}
         warning: >-
           back up the existing files first. The controller rejects a set that predates the last certificate renewal.
-      - do: If there is no backup, issue a new token and use it with `ziti router enroll`.
-        if: {not-text: [permission denied]}
+        for: not permission-denied
+      - repair: If there is no backup, issue a new token and use it with `ziti router enroll`.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+        for: [not permission-denied, any]
+        risky: true # REVIEW
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
       detected here: the router starts, and the controller rejects it.
@@ -105,15 +109,15 @@ signatures:
       - cause: The `ip` list contains a DNS name or an address with a port.
         check: the message ends with the invalid value.
     steps:
-      - do: >-
+      - repair: >-
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
         command: 'sudo grep -n -A14 csr: {.config|the configuration file}'
         run-on: the affected host
-      - do: Print a sample configuration for this version to compare with yours.
+      - check: Print a sample configuration for this version to compare with yours.
         command: ziti create config router edge --routerName example
         run-on: the affected host
-      - do: Start the router if systemd has not already restarted it.
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
     see-also: >-
@@ -152,14 +156,14 @@ signatures:
       - cause: The router is not meant to serve clients, but still has an `edge` section.
         check: run `grep -n '^edge' CONFIG`.
     steps:
-      - do: 'Add or correct the `binding: edge` entry under `listeners`.'
+      - repair: 'Add or correct the `binding: edge` entry under `listeners`.'
         command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
         run-on: the affected host
-      - do: >-
+      - repair: >-
           If the router should not serve clients, move `edge.csr` to the top level, and remove `edge` and its listener.
           Before 1.5.4, the built-in tunneler requires `edge`.
         run-on: the affected host
-      - do: Start the router if systemd has not already restarted it.
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
     see-also: >-
@@ -178,17 +182,20 @@ signatures:
       - '[listener] must provide [binding] (%s)' # router/env/config.go
     capture: [error]
     meaning: The router exited because `edge` or `transport` is not a map, or a `listeners` entry has no `binding`.
+    causes:
+      - {id: expected-map, if: {text: [expected map]}}
+      - {id: must-provide, if: {text: [must provide]}}
     steps:
-      - do: 'Rewrite the section named in the message as indented `key: value` lines.'
+      - repair: 'Rewrite the section named in the message as indented `key: value` lines.'
         run-on: the affected host
-        if: {text: [expected map]}
-      - do: Add `binding`, such as `edge` or `tunnel`, to the `listeners` entry shown in the message.
+        for: expected-map
+      - repair: Add `binding`, such as `edge` or `tunnel`, to the `listeners` entry shown in the message.
         run-on: the affected host
-        if: {text: [must provide]}
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+        for: must-provide
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
     samples:
       match:
         - '{"error":"expected map as transport configuration","file":"github.com/openziti/ziti/ziti/run/run_router.go:72","level":"error","msg":"error loading ziti router config","time":"2026-11-22T20:02:53.424Z"}'
@@ -213,26 +220,28 @@ signatures:
       - cause: The endpoint is not in the form `tls:HOST:PORT`; for example, it uses `https://` or has no port.
         check: run `grep -n -A4 '^ctrl' CONFIG`.
         if: {not-text: [ctrl/bind]}
-      - cause: The interface or address in `ctrl.bind` does not exist or is not up yet at boot.
+      - id: ctrl-bind
+        cause: The interface or address in `ctrl.bind` does not exist or is not up yet at boot.
         check: run `ip addr`.
         if: {text: [ctrl/bind]}
+      - {id: ctrl-endpoints, if: {text: [ctrl/endpoints]}}
     steps:
-      - do: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
+      - repair: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the affected host
-        if: {not-text: [ctrl/bind, ctrl/endpoints]}
-      - do: Make `ctrl.endpoints` a list with one `tls:HOST:PORT` entry for each controller's control plane port.
+        for: not ctrl-bind or ctrl-endpoints
+      - repair: Make `ctrl.endpoints` a list with one `tls:HOST:PORT` entry for each controller's control plane port.
         command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
         run-on: the affected host
-        if: {text: [ctrl/endpoints]}
-      - do: Set `ctrl.bind` to one of the host's interfaces, or remove it.
+        for: ctrl-endpoints
+      - repair: Set `ctrl.bind` to one of the host's interfaces, or remove it.
         command: ip addr
         run-on: the affected host
-        if: {text: [ctrl/bind]}
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+        for: ctrl-bind
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
     see-also: This error is wrapped in `error loading ziti router config`.
 
   - id: router-link-config-invalid
@@ -277,10 +286,10 @@ signatures:
         confirmed-by: [no network interface found for]
       - cause: A duration has no unit, or a number is out of range.
     steps:
-      - do: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
+      - repair: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
         command: sudo grep -n -A12 '^link' {.config|the configuration file}
         run-on: the affected host
-      - do: Start the router if systemd has not already restarted it.
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
     see-also: >-
@@ -315,9 +324,9 @@ signatures:
       - cause: The configuration file is unreadable or invalid.
         if: {text: [error loading]}
     steps:
-      - do: Fix the file, port, plugin or setting named at the end of the message.
+      - repair: Fix the file, port, plugin or setting named at the end of the message.
         run-on: the affected host
-      - do: Start the router if systemd has not already restarted it.
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
 
@@ -332,9 +341,9 @@ signatures:
     meaning: >-
       `ziti router enroll` exited before contacting the controller, so the enrollment token has not been used.
     steps:
-      - do: Correct the setting named at the end of the message.
+      - repair: Correct the setting named at the end of the message.
         run-on: the affected host
-      - do: Run the enrollment again with the same token.
+      - repair: Run the enrollment again with the same token.
         run-on: the affected host
     samples:
       match:
@@ -362,37 +371,42 @@ signatures:
       - cause: The address in `link.listeners.bind` does not exist on this host or is not up yet at boot.
         check: run `ip addr`.
         confirmed-by: [cannot assign requested address]
-      - cause: The router lacks permission to bind a port below 1024.
+      - id: permission-denied
+        cause: The router lacks permission to bind a port below 1024.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: [permission denied]}
-      - cause: The link configuration itself is invalid.
+      - id: apply-local-link
+        cause: The link configuration itself is invalid.
         if: {text: [apply local link config], not-text: ['listen: ']}
+      - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
+      - {id: address-already-in, if: {text: [address already in use]}}
     steps:
-      - do: Correct the `link` setting named in the message.
+      - repair: Correct the `link` setting named in the message.
         command: sudo grep -n -A12 '^link' {.config|the configuration file}
         run-on: the affected host
-        if: {text: [apply local link config], not-text: ['listen: ']}
-      - do: Find the process that is using the port.
+        for: apply-local-link
+      - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
         run-on: the affected host
-        if: {not-text: [permission denied, cannot assign requested address]}
-      - do: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
+        for: not permission-denied or cannot-assign-requested
+      - repair: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
-        if: {not-text: [permission denied, cannot assign requested address]}
-      - do: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:PORT`.'
+        for: not permission-denied or cannot-assign-requested
+      - repair: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:PORT`.'
         run-on: the affected host
-        if: {not-text: [address already in use, permission denied]}
-      - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+        for: not permission-denied or address-already-in
+      - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the affected host
-        if: {text: [permission denied]}
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+        for: permission-denied
+        risky: true # REVIEW
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
     see-also: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
 
   - id: router-client-port-not-opened
@@ -412,41 +426,44 @@ signatures:
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: An entry under `listeners` failed to start, so the router exited.
     causes:
-      - cause: Another process had already bound the port.
+      - id: address-already-in
+        cause: Another process had already bound the port.
         check: run `sudo ss -ltnp`.
         if: {text: [address already in use]}
       - cause: The listener's `address` does not exist on this host.
         check: run `ip addr`.
         if: {text: [cannot assign requested address]}
-      - cause: The router lacks permission to bind a port below 1024, such as 443.
+      - id: permission-denied
+        cause: The router lacks permission to bind a port below 1024, such as 443.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: [permission denied]}
       - cause: The `binding` is mistyped or not supported by this version.
         if: {text: [xgress factory … not found]}
       - cause: A listener option is invalid, or the `edge` section is missing.
     steps:
-      - do: Find the process that is using the port.
+      - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
         run-on: the affected host
-        if: {text: [address already in use]}
-      - do: Free the port, or change it in both `address` and `advertise` under `listeners`.
+        for: address-already-in
+      - repair: Free the port, or change it in both `address` and `advertise` under `listeners`.
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or clients
           cannot connect.
-        if: {text: [address already in use]}
-      - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+        for: address-already-in
+      - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the affected host
-        if: {text: [permission denied]}
-      - do: Correct the `listeners` entry according to the error in parentheses.
+        for: permission-denied
+        risky: true # REVIEW
+      - repair: Correct the `listeners` entry according to the error in parentheses.
         command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
         run-on: the affected host
-        if: {not-text: [address already in use, permission denied]}
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+        for: not address-already-in or permission-denied
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
     see-also: >-
       In the message, `edge` is the listener for clients, and `tunnel` the built-in tunneler. On success,
       the router logs `created xgress listener`.
@@ -472,26 +489,28 @@ signatures:
       A `ctrl.listeners` entry, which lets controllers dial the router in 2.0 and later, is invalid or its port could
       not be bound. The router exited.
     causes:
-      - cause: Another process is using the port.
+      - id: address-already-in
+        cause: Another process is using the port.
         check: run `sudo ss -ltnp`.
         if: {text: [address already in use]}
       - cause: The address does not exist on this host or is not in the form `tls:ADDRESS:PORT`.
         check: compare `ip addr` with `grep -n -A8 '^ctrl' CONFIG`.
     steps:
-      - do: Find the process that is using the port.
+      - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
         run-on: the affected host
-        if: {text: [address already in use]}
-      - do: Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
+        for: address-already-in
+      - repair: >-
+          Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
         command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
           dial a controller.
-      - do: Start the router if systemd has not already restarted it.
-        always: true
+      - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
 
   - id: router-address-not-in-certificate
     aliases: [router-side-start-failed]
@@ -521,14 +540,18 @@ signatures:
       - cause: The router was upgraded from a version before 1.4, which did not validate the address.
         check: the configuration has not changed.
     steps:
-      - do: >-
+      - repair: >-
           Add {advertised|the address} to `csr.sans` in the router's config: a name under `dns`, an IP address under
           `ip`.
         run-on: the affected host
-      - do: 'Re-enroll the router to get a certificate that lists it:'
+      - repair: 'Re-enroll the router to get a certificate that lists it:'
         warning: this invalidates the router's current certificate.
+        risky: true # REVIEW
+        for: any
       - recipe: recipe-enrol-router
-      - do: >-
+        risky: true # REVIEW
+        for: any
+      - repair: >-
           If the address is a mistake, set `advertise` to one that the certificate lists instead, and start the
           router.
         run-on: the affected host

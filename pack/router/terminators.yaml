@@ -27,13 +27,13 @@ signatures:
       - cause: Thousands of applications are rebinding concurrently after a restart.
         check: the router logs `rate limiter hit, waiting for a slot to open` at info level.
     steps:
-      - do: Check that the controller is running, and start it if necessary.
+      - check: Check that the controller is running, and start it if necessary.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
+      - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
-        stage: connect
+        for: connect-fails
     see-also: >-
       Dials fail with `service … has no terminators` until the router logs `{quote:terminator-up}` with the same
       `terminatorId`.
@@ -56,21 +56,25 @@ signatures:
       - cause: >-
           A service edge router policy for the service, or an edge router policy for the router's identity, is
           missing.
-      - cause: The router's Bind policy was removed.
+      - id: invalid-service
+        cause: The router's Bind policy was removed.
         if: {text: [invalid service]}
     steps:
-      - do: Identify the missing policy from the `error` field.
-      - do: If the service is not allowed on this router, create a service edge router policy.
+      - check: Identify the missing policy from the `error` field.
+      - repair: If the service is not allowed on this router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{.router}
-        if: {not-text: [invalid service]}
-      - do: If the router's identity is not allowed on this router, create an edge router policy.
+        for: not invalid-service
+        risky: true # REVIEW
+      - repair: If the router's identity is not allowed on this router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.router} --edge-router-roles @{.router}
-        if: {not-text: [invalid service]}
-      - do: If the router should host the service, recreate its Bind policy.
+        for: not invalid-service
+        risky: true # REVIEW
+      - repair: If the router should host the service, recreate its Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{.router}
-        if: {text: [invalid service]}
-      - do: Wait up to 3 minutes for the router to retry.
-        assumes: just-began
+        for: invalid-service
+        risky: true # REVIEW
+      - repair: Wait up to 3 minutes for the router to retry.
+        for: just-began
     see-also: >-
       The controller logs `responded with error` with the `routerId` and `terminatorId`. Before 2.1.0, the router
       logged nothing (openziti/ziti#4193).
@@ -96,23 +100,25 @@ signatures:
       - cause: A replacement router reuses the files of an old router that still exists in the controller.
         check: '`ziti edge list edge-routers` shows that the router in `conflictingRouter` is no longer in use.'
     steps:
-      - do: Find the terminator's owner in the Router column.
+      - check: Find the terminator's owner in the Router column.
         command: ziti fabric list terminators 'id="{terminatorId}"'
-      - do: If the owner is a different router and is still running, stop the rejected router, which is a clone.
+      - repair: If the owner is a different router and is still running, stop the rejected router, which is a clone.
         command: '@stop ziti-router'
         run-on: the rejected router's host
         warning: stopping the router drops all of its connections.
-      - do: >-
+      - repair: >-
           Move the clone's cached data model aside and start it. The file is `edge.db` in the configuration or, by
           default, the configuration path plus `.proto.gzip`.
         command: 'sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && @start ziti-router'
         run-on: the rejected router's host
         warning: >-
           do not do this while the controller is down; the router cannot serve clients until it downloads a new model.
-      - do: If the owner has been decommissioned, delete the terminator.
+      - repair: If the owner has been decommissioned, delete the terminator.
         command: ziti fabric delete terminator {terminatorId}
         warning: if the owner is still running, clients will lose the service.
-      - do: Wait a few minutes for a rejected router to retry, or restart a rejected hosting application.
+        risky: true # REVIEW
+        for: any
+      - repair: Wait a few minutes for a rejected router to retry, or restart a rejected hosting application.
     see-also: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
   - id: terminator-request-for-foreign-one
@@ -137,17 +143,18 @@ signatures:
       The controller rejected an update or deletion because the terminator does not exist, belongs to another router or
       has a different binding.
     causes:
-      - cause: The terminator had already been deleted during concurrent cleanup.
+      - id: terminator-not-found
+        cause: The terminator had already been deleted during concurrent cleanup.
         if: {text: [terminator not found]}
       - cause: The router has a copy of another router's state or is misbehaving.
         check: note which `routerId` appears and how often.
         if: {text: [does not own, other routers]}
     steps:
-      - do: Take no action; the terminator has already been deleted.
-        if: {text: [terminator not found]}
-      - do: Identify the router and check whether its files were copied to or from another host.
+      - repair: Take no action; the terminator has already been deleted.
+        for: terminator-not-found
+      - check: Identify the router and check whether its files were copied to or from another host.
         command: ziti fabric list routers 'id="{.routerId|the router ID}"'
-        if: {not-text: [terminator not found]}
+        for: not terminator-not-found
 
   - id: terminator-removal-failing
     title: Router cannot remove stale terminators
@@ -179,13 +186,13 @@ signatures:
         check: look for leader elections in the controller's log.
         confirmed-by: [too many, busy]
     steps:
-      - do: Check that the controller is running.
+      - check: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: Check that the HA cluster has a leader, if you run one.
+      - check: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
         run-on: any controller's host
-      - do: Start the controller or restore quorum.
+      - repair: Start the controller or restore quorum.
     see-also: >-
       Dials fail with `host for terminator address … not found`. The router retries after `remove terminator failed`
       or `unable to queue`. Otherwise, delete what remains with `ziti fabric validate terminators --fix-invalid`.
@@ -206,10 +213,10 @@ signatures:
       - cause: The hosting application is hung.
         check: read its log.
     steps:
-      - do: >-
+      - repair: >-
           If the router runs 2.0.0, upgrade it. Or rebuild the hosting application with Go SDK 1.5.4 or later.
         warning: upgrading restarts the process and drops its connections.
-      - do: Otherwise, restart the hosting application so that it binds again.
+      - repair: Otherwise, restart the hosting application so that it binds again.
         warning: restarting drops the application's connections.
     see-also: >-
       At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
@@ -236,12 +243,13 @@ signatures:
         confirmed-by: [on posture update, posture check]
         after: [write-posture-check, dial-check-changed]
     steps:
-      - do: Check that Bind is Y for the hosting identity.
+      - check: Check that Bind is Y for the hosting identity.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-      - do: If Bind is N and access was removed by mistake, recreate the Bind policy.
+      - repair: If Bind is N and access was removed by mistake, recreate the Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
-      - do: If `error` names a posture check, look it up and bring the hosting device into compliance.
+        risky: true # REVIEW
+      - check: If `error` names a posture check, look it up and bring the hosting device into compliance.
         command: ziti edge list posture-checks 'true limit none'
     see-also: The hosting application's listener closes with `bind access lost`.
 
@@ -267,10 +275,10 @@ signatures:
       - cause: The application still holds a session from before the controller was upgraded to 2.0.
         check: restarting the application fixes it.
     steps:
-      - do: Restart the hosting application.
+      - repair: Restart the hosting application.
         run-on: the hosting tunneler's host
         warning: restarting drops the application's connections.
-      - do: If the error recurs, upgrade the application.
+      - prevent: If the error recurs, upgrade the application.
         run-on: the hosting tunneler's host
     see-also: The hosting application's bind fails with the same error.
 
@@ -295,8 +303,8 @@ signatures:
       - cause: The controller rejected the request.
         check: the controller logs `responded with error` for operation `create.terminator`.
     steps:
-      - do: Troubleshoot the controller's reason, shown in the `error` field.
-      - do: Upgrade the controller to match the routers' version.
+      - repair: Troubleshoot the controller's reason, shown in the `error` field.
+      - prevent: Upgrade the controller to match the routers' version.
         run-on: the controller's host
         warning: >-
           back up the database first with `ziti agent controller snapshot-db FILE`. Clients cannot authenticate or
@@ -329,13 +337,14 @@ signatures:
       - cause: The controller did not respond.
         check: review the controller's load and the router's control channel.
         confirmed-by: [timeout waiting for response]
+      - {id: stopping-attempts, if: {text: [stopping attempts]}}
     steps:
-      - do: Fix the problem shown in the `error` field; the router retries with backoff.
-      - do: If the router should still host the service, restart it. It stops retrying after 15 minutes of failures.
+      - repair: Fix the problem shown in the `error` field; the router retries with backoff.
+      - repair: If the router should still host the service, restart it. It stops retrying after 15 minutes of failures.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-        if: {text: [stopping attempts]}
+        for: stopping-attempts
 
   - id: terminator-change-not-stored
     title: Router could not update a terminator's cost or health
@@ -367,8 +376,8 @@ signatures:
       - cause: The hosting application is disconnecting.
         check: the router logs `terminator removed from router set` nearby at info level.
     steps:
-      - do: Check the current cost and precedence of the service's terminators.
+      - check: Check the current cost and precedence of the service's terminators.
         command: ziti edge list service terminators {.service}
-      - do: If they are stale, check that the controller is running; the application's next update corrects them.
+      - check: If they are stale, check that the controller is running; the application's next update corrects them.
         command: '@status ziti-controller'
         run-on: the controller's host

@@ -27,26 +27,27 @@ signatures:
       - cause: The certificate has expired, or the auth policy does not allow certificate authentication.
         check: the controller's log gives the reason.
         after: [write-authentication-policy]
-      - cause: The identity provider's token matches no signer or identity.
+      - id: ext-jwt
+        cause: The identity provider's token matches no signer or identity.
         if: {text: [ext-jwt]}
     steps:
-      - do: Find the reason in the controller's log at the time of the failure.
+      - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
-      - do: If the identity was disabled by mistake, enable it; the client re-authenticates automatically.
-      - do: >-
+        for: peer-error-unknown
+      - repair: If the identity was disabled by mistake, enable it; the client re-authenticates automatically.
+      - repair: >-
           If its certificate has expired or is not on record, issue a new enrollment token, valid for 30 minutes. If
           many identities failed at once, first rule out a database rollback.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {not-text: [ext-jwt]}
-      - do: Enroll with the new token, using a new identity file name.
+        for: not ext-jwt
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-        if: {not-text: [ext-jwt]}
-      - do: Check that the identity exists and is enabled.
+        for: not ext-jwt
+      - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
@@ -83,7 +84,8 @@ signatures:
     meaning: The identity has no API session, so none of its services are available.
     resolved-meaning: The identity had no API session, so none of its services were available.
     causes:
-      - cause: The controller is down or unreachable; the identity is not at fault.
+      - id: ziti-controller-not
+        cause: The controller is down or unreachable; the identity is not at fault.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
         if: {text: [ziti controller is not available]}
       - cause: The controller rejected the API session or the credentials.
@@ -93,54 +95,58 @@ signatures:
           this method.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
-      - cause: The client is waiting for an MFA code or a browser login.
+      - id: partially-authenticated
+        cause: The client is waiting for an MFA code or a browser login.
         check: run `ziti-edge-tunnel tunnel_status`.
         if: {text: [partially authenticated]}
-      - cause: The identity is disabled in the client.
+      - id: ziti-context-disabled
+        cause: The identity is disabled in the client.
         check: run `ziti-edge-tunnel tunnel_status`.
         if: {text: [ziti context is disabled]}
-      - cause: The identity file is corrupt, or its private key cannot be read.
+      - id: configuration-invalid
+        cause: The identity file is corrupt, or its private key cannot be read.
         if: {text: [configuration is invalid]}
+      - {id: software-caused-connection, if: {text: [software caused connection abort, not authorized]}}
+      - {id: controller-unavailable, if: {text: [CONTROLLER_UNAVAILABLE]}}
+      - {id: invalid-auth, if: {text: [INVALID_AUTH]}}
     steps:
-      - do: Submit an MFA code or complete the browser login.
-        if: {text: [partially authenticated]}
-      - do: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i FILE -o t`.
-        if: {text: [ziti context is disabled]}
-      - do: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
-        if: {text: [configuration is invalid]}
-      - do: Check that the controller is reachable; the client retries automatically.
+      - repair: Submit an MFA code or complete the browser login.
+        for: partially-authenticated
+      - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i FILE -o t`.
+        for: ziti-context-disabled
+      - repair: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
+        for: configuration-invalid
+      - check: Check that the controller is reachable; the client retries automatically.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        stage: connect
-        if: {not-text: [software caused connection abort, not authorized]}
-      - do: Check that the identity exists and is enabled.
+        for: [not software-caused-connection, connect-fails]
+      - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
-      - do: Find the reason in the controller's log at the time of the failure.
+        for: not ziti-controller-not or controller-unavailable
+      - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
-        finds: peer-reason
-      - do: >-
+        for: [not ziti-controller-not or controller-unavailable, peer-error-unknown]
+      - repair: >-
           If it was disabled by mistake, enable it with `POST identities/ID/enable` on the management API. If it was
           deleted by mistake, recreate it with its role attributes.
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
-      - do: If the controller is reachable and the client does not recover, restart the client.
+        for: not ziti-controller-not or controller-unavailable
+      - repair: If the controller is reachable and the client does not recover, restart the client.
         warning: restarting drops the connections of all of its identities.
-        if: {not-text: [INVALID_AUTH]}
-      - do: Check whether the identity needs MFA or a browser login.
+        for: not invalid-auth
+      - check: Check whether the identity needs MFA or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
-      - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
+        for: not ziti-controller-not or controller-unavailable
+      - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
-      - do: Enroll with the new token, using a new identity file name.
+        for: not ziti-controller-not or controller-unavailable
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
+        for: not ziti-controller-not or controller-unavailable
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
@@ -158,7 +164,7 @@ signatures:
     causes:
       - cause: The controller's `edge.api.sessionTimeout` is very short.
     steps:
-      - do: Raise `edge.api.sessionTimeout`, for example to 30m, and restart the controller.
+      - prevent: Raise `edge.api.sessionTimeout`, for example to 30m, and restart the controller.
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
     samples:
@@ -193,13 +199,13 @@ signatures:
       - cause: The controller did not respond.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: Wait a minute for `{quote:client-connected}`, which confirms recovery.
-        assumes: just-began
-      - do: If the client does not recover, check that the controller is reachable.
+      - repair: Wait a minute for `{quote:client-connected}`, which confirms recovery.
+        for: just-began
+      - check: If the client does not recover, check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        stage: connect
-      - do: Check that the identity exists and is enabled.
+        for: connect-fails
+      - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
 
   - id: client-stuck-without-login
@@ -222,17 +228,17 @@ signatures:
         check: run `ziti-edge-tunnel tunnel_status`.
       - cause: The controller is unreachable.
     steps:
-      - do: Check that the controller is reachable.
+      - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: Check whether the identity is waiting for MFA or a browser login, and complete it.
+      - check: Check whether the identity is waiting for MFA or a browser login, and complete it.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-      - do: If the controller responds and no login is pending, restart the tunneler.
+      - repair: If the controller responds and no login is pending, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
-      - do: If this recurs, upgrade the tunneler.
+      - prevent: If this recurs, upgrade the tunneler.
         run-on: the client
     see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.18.5 fixed stuck
@@ -251,10 +257,10 @@ signatures:
       The identity provider refused the refresh token, which has expired or was revoked. The client cannot
       authenticate until its user signs in again in a browser.
     steps:
-      - do: Sign in again.
+      - repair: Sign in again.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-      - do: If this happens too often, lengthen the session's idle timeout at the identity provider.
+      - repair: If this happens too often, lengthen the session's idle timeout at the identity provider.
     samples:
       match:
         - '(77)[      900.000]    WARN ziti-sdk:ext_oidc.c:1009 refresh_cb() oidc[staff] OIDC token refresh failed: 400 Bad Request [(null)] {"error": "invalid_grant"}'
@@ -285,11 +291,11 @@ signatures:
       - cause: The controller or identity provider is unreachable, which shows as a negative error code.
       - cause: The refresh token expired or was revoked, which shows as HTTP 400 or 401.
     steps:
-      - do: Check that the controller is reachable, and the identity provider if one is used.
+      - check: Check that the controller is reachable, and the identity provider if one is used.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        stage: connect
-      - do: If the identity uses an identity provider, log in again.
+        for: connect-fails
+      - repair: If the identity uses an identity provider, log in again.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.3'
@@ -305,7 +311,7 @@ signatures:
       - '`expires_in` is missing from response' # ziti-sdk-c/library/oidc.c, older releases
     meaning: The token response has no `expires_in`, so the client uses the token but does not schedule its refresh.
     steps:
-      - do: If the identity loses its services when the token expires, upgrade the client.
+      - prevent: If the identity loses its services when the token expires, upgrade the client.
         run-on: the client
     samples:
       match:
@@ -328,12 +334,12 @@ signatures:
         check: run `timedatectl`.
       - cause: The controller's clock is wrong, in which case every client reports skew.
     steps:
-      - do: Compare the clocks. If every client reports skew, the controller's clock is wrong.
+      - check: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: '@show-clock'
         run-on: the client and the controller
-      - do: In Windows, turn on "Set time automatically" in the date and time settings.
+      - repair: In Windows, turn on "Set time automatically" in the date and time settings.
         if: {platform: windows}
-      - do: Enable NTP time synchronization in Linux.
+      - repair: Enable NTP time synchronization in Linux.
         command: sudo timedatectl set-ntp true
         run-on: the host with the wrong clock
         warning: >-
@@ -374,11 +380,11 @@ signatures:
     causes:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
-      - do: Log in from the desktop client, or open the URL that this command prints.
+      - repair: Log in from the desktop client, or open the URL that this command prints.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.3'
-      - do: Log in from the desktop client.
+      - repair: Log in from the desktop client.
         versions: '<1.3'
 
   - id: client-browser-login-failed
@@ -399,7 +405,8 @@ signatures:
     causes:
       - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
         if: {text: [redirect_uri was not called in time]}
-      - cause: The browser login succeeded, but the controller did not answer in time.
+      - id: controller-did-not
+        cause: The browser login succeeded, but the controller did not answer in time.
         if: {text: [controller did not respond]}
       - cause: >-
           The identity provider returned an error, such as a wrong client ID, an unauthorized user or an expired code;
@@ -409,22 +416,24 @@ signatures:
           does not match the signer.
         check: run `ziti edge list ext-jwt-signers`.
         if: {not-text: [redirect_uri was not called, no code parameter, failed to get external authentication token]}
+      - {id: redirect-uri-not, confirmed-by: [redirect_uri was not called in time]}
     steps:
-      - do: Restore the client's connection to the controller, then log in again.
-        if: {text: [controller did not respond]}
-      - do: Log in again and complete the flow in the browser.
+      - repair: Restore the client's connection to the controller, then log in again.
+        for: controller-did-not
+      - repair: Log in again and complete the flow in the browser.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.3'
-        confirmed-by: [redirect_uri was not called in time]
-      - do: If the identity provider accepts the login, find out why the controller rejects the token.
+        for: redirect-uri-not
+      - check: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: Compare the signer's issuer, audience and claims property with the token.
+      - check: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
-      - do: Compare the identity's external ID with the token's user claim.
+      - check: Compare the identity's external ID with the token's user claim.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - do: Correct the identity's external ID or the provider's settings. Change the signer only if all its users fail.
+      - repair: >-
+          Correct the identity's external ID or the provider's settings. Change the signer only if all its users fail.
         warning: >-
           a new issuer, audience or claims property locks out users who can log in now. Never use another
           application's audience; its tokens would be accepted too.
@@ -460,25 +469,27 @@ signatures:
       - cause: The signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
         confirmed-by: [missing auth URL, missing client ID, '`clientId` is missing', '`externalAuthUrl` is missing']
-      - cause: The auth policy requires a signer that is disabled, or that has no `externalAuthUrl` or `clientId`.
+      - id: signer-with-id
+        cause: The auth policy requires a signer that is disabled, or that has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers -j`.
         if: {text: [signer with id]}
-      - cause: The identity provider did not issue the type of token that the signer's `targetToken` selects.
+      - id: not-provided-by
+        cause: The identity provider did not issue the type of token that the signer's `targetToken` selects.
         if: {text: [was not provided by IdP]}
       - cause: The discovery document has no `issuer`. The client attempts the login anyway.
         if: {text: [issuer is not provided]}
     steps:
-      - do: Configure the identity provider to issue the token named in the message to this client ID.
-        if: {text: [was not provided by IdP]}
-      - do: Enable that signer, and set its `externalAuthUrl` and `clientId` if they are missing.
-        if: {text: [signer with id]}
+      - repair: Configure the identity provider to issue the token named in the message to this client ID.
+        for: not-provided-by
+      - repair: Enable that signer, and set its `externalAuthUrl` and `clientId` if they are missing.
         warning: this changes how every identity with that policy authenticates.
-      - do: Look up the signer's `externalAuthUrl` and `clientId`.
+        for: signer-with-id
+      - check: Look up the signer's `externalAuthUrl` and `clientId`.
         command: ziti edge list ext-jwt-signers -j
-      - do: Check that this URL serves a discovery document to the client.
+      - check: Check that this URL serves a discovery document to the client.
         command: '@curl https://{.provider}/.well-known/openid-configuration'
         run-on: the client
-      - do: If `externalAuthUrl` is wrong, set it to the issuer URL. Add `--client-id` if the client ID is missing.
+      - repair: If `externalAuthUrl` is wrong, set it to the issuer URL. Add `--client-id` if the client ID is missing.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the issuer URL}
         warning: >-
           this affects every user of the signer; a wrong value locks them out. In 2.x, the update clears the signer's
@@ -500,10 +511,10 @@ signatures:
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: The request to the controller failed, so the client cannot offer a browser login.
     steps:
-      - do: Check that the controller is reachable, and start it or restore the connection if it is not.
+      - check: Check that the controller is reachable, and start it or restore the connection if it is not.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        stage: connect
+        for: connect-fails
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:ziti.c:677 ext_jwt_singers_cb() ztx[0] failed to get external auth providers: connection refused'
@@ -531,10 +542,10 @@ signatures:
       - cause: The controller does not serve OIDC under this hostname; see `oidc-name-not-served`.
         check: repeat the request with another of the controller's hostnames.
     steps:
-      - do: Request the OIDC discovery document, which should return 200.
+      - repair: Request the OIDC discovery document, which should return 200.
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the client
-      - do: >-
+      - repair: >-
           Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is
           wrong, correct it and restart the controllers one at a time.
         run-on: the controller's host

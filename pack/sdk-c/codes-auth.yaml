@@ -22,18 +22,18 @@ signatures:
           this method.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
     steps:
-      - do: If the error persists, find the reason in the controller's log.
+      - check: If the error persists, find the reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: Check that the identity exists, is enabled and has the right auth policy.
+      - check: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - do: >-
+      - repair: >-
           If it is disabled, enable it with `POST identities/ID/enable` on the management API; re-enrollment is not
           needed.
         warning: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
-      - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
+      - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token, using a new identity file name.
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
@@ -58,9 +58,9 @@ signatures:
       - cause: The controller rejected the request as malformed.
         if: {text: [COULD_NOT_VALIDATE]}
     steps:
-      - do: Wait a few seconds for `{quote:client-connected}`, which confirms that the identity has recovered.
-        assumes: just-began
-      - do: If the error persists, read the preceding authentication messages.
+      - repair: Wait a few seconds for `{quote:client-connected}`, which confirms that the identity has recovered.
+        for: just-began
+      - check: If the error persists, read the preceding authentication messages.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
     see-also: Before C SDK 0.33.0, this code was also used for every authentication failure.
@@ -80,9 +80,9 @@ signatures:
       - cause: An MFA, process, OS version, domain or MAC address check failed.
         check: run `ziti edge list posture-checks`.
     steps:
-      - do: List the posture checks to find the unmet requirement.
+      - check: List the posture checks to find the unmet requirement.
         command: ziti edge list posture-checks 'true limit none'
-      - do: Meet the requirement, for example by entering an MFA code, starting the process or updating the OS.
+      - repair: Meet the requirement, for example by entering an MFA code, starting the process or updating the OS.
         run-on: the client
 
   - id: sdk-code-mfa-exists
@@ -109,10 +109,10 @@ signatures:
     causes:
       - cause: The code was mistyped, or the clock of the authenticator device or the controller is wrong.
     steps:
-      - do: Wait for the next code and submit it.
+      - repair: Wait for the next code and submit it.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
-      - do: If every code is rejected, enable automatic time synchronization.
+      - repair: If every code is rejected, enable automatic time synchronization.
         run-on: the authenticator device and the controller's host
 
   - id: sdk-code-mfa-not-enrolled
@@ -128,10 +128,10 @@ signatures:
       - cause: The auth policy requires MFA, or the user ran `enable_mfa` but not `verify_mfa`.
       - cause: The controller did not respond, as shown by a preceding `TOTP enroll request failed`.
     steps:
-      - do: Start MFA enrollment and add the secret to an authenticator app.
+      - repair: Start MFA enrollment and add the secret to an authenticator app.
         command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
-      - do: Verify the enrollment with the first code.
+      - check: Verify the enrollment with the first code.
         command: '@tunneler verify_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
         warning: >-
@@ -153,13 +153,13 @@ signatures:
       - cause: The entity was deleted or recreated, or a policy changed.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: Check that the identity still has access to the service.
+      - check: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If it has access and the error persists, turn the identity off and on.
+      - repair: If it has access and the error persists, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
-      - do: If the error still persists, restart the tunneler.
+      - repair: If the error still persists, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
@@ -186,13 +186,13 @@ signatures:
     causes:
       - cause: The identity's auth policy requires secondary authentication.
     steps:
-      - do: Check whether the identity needs an MFA code or a browser login.
+      - check: Check whether the identity needs an MFA code or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-      - do: If it needs MFA, submit a code.
+      - repair: If it needs MFA, submit a code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
-      - do: If it needs a browser login, open the URL that this command prints.
+      - repair: If it needs a browser login, open the URL that this command prints.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
         versions: '>=1.3'
@@ -226,10 +226,10 @@ signatures:
         check: run `openssl x509 -in FILE -noout -subject`.
       - cause: The application is trying to renew with an outdated certificate.
     steps:
-      - do: Check the certificate's subject and dates.
+      - check: Check the certificate's subject and dates.
         command: openssl x509 -in {.file|the certificate file} -noout -subject -dates
         run-on: the client
-      - do: Retry with the correct certificate.
+      - repair: Retry with the correct certificate.
         run-on: the client
 
   - id: sdk-code-invalid-cert-key-pair
@@ -245,10 +245,10 @@ signatures:
       - cause: A third-party CA enrollment omitted `--key` or used the wrong key.
       - cause: The application was configured with a mismatched pair.
     steps:
-      - do: Compare the public key hashes, which must be identical.
+      - check: Compare the public key hashes, which must be identical.
         command: openssl x509 -noout -pubkey -in {.cert|the certificate} | sha256sum; openssl pkey -pubout -in {.key} | sha256sum
         run-on: the client
-      - do: Enroll again with the matching key and a new file name for `-i`.
+      - repair: Enroll again with the matching key and a new file name for `-i`.
         command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
         run-on: the client
 
@@ -264,9 +264,9 @@ signatures:
     causes:
       - cause: The same key and certificate were used for two enrollments.
     steps:
-      - do: Find the identity that uses the certificate, giving the fingerprint in lower case without colons.
+      - check: Find the identity that uses the certificate, giving the fingerprint in lower case without colons.
         command: openssl x509 -in {.cert|the certificate} -noout -fingerprint -sha1; ziti edge list authenticators 'certFingerprint="{.fingerprint}"'
-      - do: Issue a separate key and certificate for this device, and enroll with them.
+      - repair: Issue a separate key and certificate for this device, and enroll with them.
         run-on: the client
         warning: do not delete the other identity to free the certificate; that locks out its device.
 
@@ -288,14 +288,14 @@ signatures:
         check: the controller logs `no client certificates presented`.
       - cause: The certificate has expired, is not for client authentication or is missing its intermediate CA.
     steps:
-      - do: Check that the CA is registered, verified and enabled for enrollment.
+      - check: Check that the CA is registered, verified and enabled for enrollment.
         command: ziti edge list cas
-      - do: If the CA is unverified, verify it with its certificate and key.
+      - check: If the CA is unverified, verify it with its certificate and key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
         run-on: the host that holds that CA's key
         warning: do not copy the CA's private key to another host to do this.
-      - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
-      - do: >-
+      - repair: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
+      - repair: >-
           If you enroll without a one-time token and the CA is not listed or lacks the `A` flag, register it or enable
           its automatic enrollment.
         warning: anyone with a certificate from that CA can then create an identity.
@@ -315,9 +315,9 @@ signatures:
       - cause: The CA's external ID claim setting does not match the certificates that it issues.
       - cause: In 1.6.17 and earlier, 1.7 and 2.0.0, `ziti edge update ca` added a claim with an empty `location`.
     steps:
-      - do: Find the claim that the CA is configured to use.
+      - check: Find the claim that the CA is configured to use.
         command: ziti edge list cas -j
-      - do: Reissue the certificate with that claim, or correct the CA's setting.
+      - repair: Reissue the certificate with that claim, or correct the CA's setting.
         warning: >-
           a new claim locks out every device of this CA whose identity lacks the matching `externalId`, including
           those enrolled by fingerprint.
@@ -334,7 +334,7 @@ signatures:
     causes:
       - cause: This is the first login, or the provider's token has expired.
     steps:
-      - do: Log in through the application.
+      - repair: Log in through the application.
         run-on: the client
     see-also: C SDK applications log this error; ziti-edge-tunnel logs `ext auth event received` instead.
 
@@ -353,10 +353,10 @@ signatures:
       - cause: The user enrolled earlier on this or another device, or an administrator created the identity.
         check: run `ziti edge list identities 'externalId="USER"'`.
     steps:
-      - do: Use the existing identity file instead of enrolling again.
+      - repair: Use the existing identity file instead of enrolling again.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: If there is no identity file, add the controller by URL and log in to the identity provider.
+      - repair: If there is no identity file, add the controller by URL and log in to the identity provider.
         command: '@tunneler add -i {.newname|a new name} -u https://{.host}:{.port}'
         run-on: the client, with the tunneler running (use sudo on Linux)
 
@@ -375,9 +375,9 @@ signatures:
       - cause: The auth policy for new identities does not allow this authentication method.
         check: look up the signer's `Enroll AuthPolicy` in `ziti edge list auth-policies`.
     steps:
-      - do: Create an identity and enroll with its token instead.
+      - repair: Create an identity and enroll with its token instead.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
-      - do: >-
+      - repair: >-
           If all of the provider's users should get identities, enable enrollment on the signer. Use
           `--enroll-to-token` instead for clients that enroll without a certificate.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --enroll-to-cert
@@ -385,7 +385,7 @@ signatures:
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
           approval first. In 2.x, the update clears the signer's tags.
         versions: '>=2.0'
-      - do: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
+      - repair: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
         versions: '>=2.0'
 
   - id: sdk-code-api-session-invalid
@@ -406,7 +406,7 @@ signatures:
           The router has not received the new API session, or it has expired. The preceding `failed to update token`
           gives the reason.
     steps:
-      - do: Wait a few seconds for the client to reconnect.
-        assumes: just-began
-      - do: If the error persists, check whether it involves only one router and whether that router is online.
+      - repair: Wait a few seconds for the client to reconnect.
+        for: just-began
+      - check: If the error persists, check whether it involves only one router and whether that router is online.
         command: ziti edge list edge-routers 'true limit none'

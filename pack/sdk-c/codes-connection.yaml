@@ -20,10 +20,10 @@ signatures:
       - cause: The network or controller is down, the address is wrong or the TLS handshake failed.
       - cause: The controller returned an error because it is overloaded or has no leader.
     steps:
-      - do: Check that the controller is reachable.
+      - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: Read the preceding log line for the underlying DNS, network, TLS or API error.
+      - investigate: Read the preceding log line for the underlying DNS, network, TLS or API error.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
@@ -46,18 +46,21 @@ signatures:
           client's list.
         check: run `ziti edge list edge-routers`.
     steps:
-      - do: Check whether the identity and the service have an online router in common.
+      - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If an allowed router is down and was not stopped on purpose, start it.
+      - repair: If an allowed router is down and was not stopped on purpose, start it.
         command: '@start ziti-router'
         run-on: the router's host
-      - do: >-
+        for: stopped
+      - repair: >-
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
           policy.
         command: ziti edge list edge-router-policies 'true limit none'; ziti edge list service-edge-router-policies 'true limit none'
         warning: >-
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
+        risky: true # REVIEW
+        for: any
 
   - id: sdk-code-service-unavailable
     title: Service is not available to the identity
@@ -77,11 +80,11 @@ signatures:
       - cause: >-
           The client's session was rejected repeatedly, as shown by a preceding `failed to connect after N retries`.
     steps:
-      - do: Check the identity's Dial and Bind permissions for the service.
+      - check: Check the identity's Dial and Bind permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Find the identity roles that the service's policies use.
+      - check: Find the identity roles that the service's policies use.
         command: ziti edge list service-policies 'true limit none'
-      - do: If the identity should have access, add a matching role attribute to its existing ones.
+      - repair: If the identity should have access, add a matching role attribute to its existing ones.
         command: ziti edge update identity {.identity} -a {.old-role},{.new-role}
         warning: >-
           this replaces all role attributes, so omitting one revokes its access; `ziti edge list identities` shows the
@@ -114,12 +117,12 @@ signatures:
       - cause: The client was not connected to any edge router.
       - cause: The hosting application or its backend server is slow.
     steps:
-      - do: Read the preceding log line to find out what timed out.
+      - investigate: Read the preceding log line to find out what timed out.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
-      - do: If the client had no edge router, check that one is online.
+      - check: If the client had no edge router, check that one is online.
         command: ziti edge list edge-routers
-      - do: If a router was connected, check the load on the hosting application and its backend server.
+      - check: If a router was connected, check the load on the hosting application and its backend server.
         command: uptime
         run-on: the hosting tunneler's host
 
@@ -138,9 +141,9 @@ signatures:
     causes:
       - cause: The router restarted, the network changed or the TLS handshake failed.
     steps:
-      - do: Wait a few seconds for the client to reconnect.
-        assumes: just-began
-      - do: If it does not reconnect, check that the router is online.
+      - repair: Wait a few seconds for the client to reconnect.
+        for: just-began
+      - check: If it does not reconnect, check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
 
   - id: sdk-code-invalid-state
@@ -162,10 +165,10 @@ signatures:
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
       - cause: The application has a bug.
     steps:
-      - do: Check whether the identity is authenticated or is waiting for MFA or a browser login.
+      - check: Check whether the identity is authenticated or is waiting for MFA or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-      - do: If it is not authenticated, read the preceding authentication messages.
+      - check: If it is not authenticated, read the preceding authentication messages.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
@@ -181,12 +184,12 @@ signatures:
     causes:
       - cause: They use different encryption modes, or one of them sent no key.
     steps:
-      - do: Read the preceding log line to tell a method mismatch from a missing key.
+      - investigate: Read the preceding log line to tell a method mismatch from a missing key.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
-      - do: Check whether the service requires encryption.
+      - check: Check whether the service requires encryption.
         command: ziti edge list services 'name="{.service}"'
-      - do: Use the same version and encryption mode.
+      - repair: Use the same version and encryption mode.
         run-on: the client and the hosting tunneler
 
   - id: sdk-code-conn-closed
@@ -204,7 +207,7 @@ signatures:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
       - cause: The edge router connection dropped during the dial, as shown by a preceding `failed to connect [`.
     steps:
-      - do: Troubleshoot the error after `reason=` in the preceding log line.
+      - repair: Troubleshoot the error after `reason=` in the preceding log line.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
@@ -221,10 +224,10 @@ signatures:
       - cause: The host or container has run out of memory.
         check: run `free -m`.
     steps:
-      - do: Check free memory and the largest processes.
+      - check: Check free memory and the largest processes.
         command: free -m; ps aux --sort=-rss | head
         run-on: the client
-      - do: Add memory to the host or container, or stop unneeded processes.
+      - repair: Add memory to the host or container, or stop unneeded processes.
         run-on: the client
         warning: do not stop another process until you know what depends on it.
 
@@ -256,6 +259,6 @@ signatures:
           ENROLLMENT_EXPIRED.
       - cause: If no such message precedes it, the client has a bug.
     steps:
-      - do: Troubleshoot the code in the preceding `unmapped error code` message.
+      - repair: Troubleshoot the code in the preceding `unmapped error code` message.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)

@@ -18,16 +18,16 @@ signatures:
       - cause: The path is wrong, the file was moved or deleted, or the user lacks permission to read it.
         check: run `ls -l FILE`.
     steps:
-      - do: Check that the file exists and who owns it.
+      - check: Check that the file exists and who owns it.
         command: sudo ls -l {.file|the full path of the identity file}
         run-on: the client
-      - do: If the file was moved or is unreadable, correct the path or its permissions.
+      - repair: If the file was moved or is unreadable, correct the path or its permissions.
         run-on: the client
-      - do: If it was deleted, restore it from a backup such as `FILE.bak`; the private key is stored nowhere else.
+      - repair: If it was deleted, restore it from a backup such as `FILE.bak`; the private key is stored nowhere else.
         run-on: the client
-      - do: If there is no backup, issue a new enrollment token, valid for 30 minutes.
+      - repair: If there is no backup, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token, using a new identity file name.
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
     see-also: '`ziti_service_get_config` returns the same code if a service has no config of the requested type.'
@@ -44,7 +44,7 @@ signatures:
     causes:
       - cause: The path is wrong, or the client lacks permission to read the file.
     steps:
-      - do: Correct the path to the JWT file, or its permissions.
+      - repair: Correct the path to the JWT file, or its permissions.
         command: ls -l {.file|the full path of the token file}
         run-on: the client
 
@@ -64,21 +64,23 @@ signatures:
       - cause: The file is truncated or not a JWT, as shown by a preceding `jwt input lacks a dot`.
       - cause: The controller rejected an identity provider's token; its log gives the reason.
     steps:
-      - do: Look for an identity file from an earlier attempt, and use it if it exists.
+      - check: Look for an identity file from an earlier attempt, and use it if it exists.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: If there is none, issue a new enrollment token, valid for 30 minutes.
+      - repair: If there is none, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token, using a new identity file name.
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-      - do: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
+      - repair: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-      - do: Check that the identity exists and whether it has a pending enrollment.
+        risky: true # REVIEW
+        for: any
+      - check: Check that the identity exists and whether it has a pending enrollment.
         command: ziti edge list enrollments 'true limit none'; ziti edge list identities 'name="{.identity}"'
 
   - id: sdk-code-jwt-invalid-format
@@ -93,7 +95,7 @@ signatures:
     causes:
       - cause: The download was incomplete, or the path names a different file.
     steps:
-      - do: >-
+      - repair: >-
           Download or copy the enrollment token again, and enroll with that file. A JWT is one line containing two
           dots.
 
@@ -110,10 +112,10 @@ signatures:
     causes:
       - cause: A proxy that holds the controller's key returned something other than the CA bundle.
     steps:
-      - do: Check that the controller returns a long base64 string rather than a web page.
+      - check: Check that the controller returns a long base64 string rather than a web page.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the client
-      - do: If a proxy responds, route the address directly to the controller and enroll again.
+      - repair: If a proxy responds, route the address directly to the controller and enroll again.
 
   - id: sdk-code-jwt-verification-failed
     title: Enrollment JWT verification failed
@@ -131,11 +133,11 @@ signatures:
       - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
     steps:
-      - do: Read the preceding lines of the enrollment output for the underlying error.
-      - do: Check which certificate is served at the controller's address.
+      - investigate: Read the preceding lines of the enrollment output for the underlying error.
+      - check: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
         run-on: the client
-      - do: Once the controller is reachable, retry with the same token before it expires.
+      - repair: Once the controller is reachable, retry with the same token before it expires.
         run-on: the client
 
   - id: sdk-code-enrollment-method-unsupported
@@ -153,12 +155,12 @@ signatures:
       - cause: The controller is unreachable, or the system trust store does not trust its certificate.
       - cause: The controller is too old to serve a network JWT.
     steps:
-      - do: Request the network JWT, and correct the URL or the connection if that fails.
+      - repair: Request the network JWT, and correct the URL or the connection if that fails.
         command: '@curl https://{.host}:{.port}/edge/client/v1/network-jwts'
         run-on: the client
-      - do: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
+      - repair: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token.
+      - repair: Enroll with the new token.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
 
@@ -175,7 +177,7 @@ signatures:
       - cause: '`--cert` was omitted.'
       - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert FILE` and `--key FILE` without `=`.
     steps:
-      - do: >-
+      - repair: >-
           Enroll again with `--cert=FILE --key=FILE`, including the `=`, using the certificate from that CA and its
           key.
 
@@ -191,8 +193,8 @@ signatures:
     causes:
       - cause: The keychain or hardware security module rejected the request.
     steps:
-      - do: Look for the reason in the preceding `tlsuv` messages.
-      - do: Unlock the keychain or security module, or enroll without it.
+      - investigate: Look for the reason in the preceding `tlsuv` messages.
+      - repair: Unlock the keychain or security module, or enroll without it.
 
   - id: sdk-code-key-load-failed
     title: Client cannot load its private key (ZITI_KEY_LOAD_FAILED)
@@ -208,10 +210,10 @@ signatures:
         check: run `ls -l FILE`.
       - cause: The key is in a keychain or hardware security module that is unavailable or belongs to another host.
     steps:
-      - do: Check that the file exists, is readable by the client and contains a key.
+      - check: Check that the file exists, is readable by the client and contains a key.
         command: sudo ls -l {.file|the full path of the key file}; sudo head -1 {.file|the full path of the key file}
         run-on: the client
-      - do: Correct the path, the permissions or the security module's PIN.
+      - repair: Correct the path, the permissions or the security module's PIN.
         run-on: the client
         warning: do not delete the key; it cannot be recreated. Too many wrong PINs can lock a security module.
 
@@ -227,8 +229,8 @@ signatures:
     causes:
       - cause: The private key cannot be used for signing.
     steps:
-      - do: Look for the reason in the preceding `tlsuv` messages.
-      - do: Enroll again with a key that can sign, or let the client generate one.
+      - investigate: Look for the reason in the preceding `tlsuv` messages.
+      - repair: Enroll again with a key that can sign, or let the client generate one.
 
   - id: sdk-code-invalid-config
     title: Identity file is invalid (ZITI_INVALID_CONFIG)
@@ -246,19 +248,19 @@ signatures:
       - cause: The enrollment URL or an external JWT signer is invalid, and the identity file needs no repair.
         check: look for a preceding `URL[…] is invalid` or OIDC error, and correct that value.
     steps:
-      - do: Back up the identity file.
+      - repair: Back up the identity file.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged
         run-on: the client
         warning: do not delete the file; it may hold the only copy of the private key.
-      - do: If the file is damaged, restore the `.bak` copy that the tunneler makes when it updates the file.
+      - repair: If the file is damaged, restore the `.bak` copy that the tunneler makes when it updates the file.
         command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
-      - do: If there is no usable copy, issue a new enrollment token, valid for 30 minutes.
+      - repair: If there is no usable copy, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token, using a new identity file name.
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-

@@ -24,31 +24,32 @@ signatures:
     causes:
       - cause: The client does not trust the controller's CA. Enrollment by URL relies on the system trust store.
         check: run `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The certificate has expired, or the client's clock is wrong.
         check: compare the certificate's dates with `date -u`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: A proxy, load balancer or antivirus product intercepts TLS or closes the connection.
         check: look at the issuer in the openssl output.
-        stage: tls
+        if: {state: tls-fails}
       - cause: An established connection failed while the request was in progress.
         check: no TLS handshake error precedes the message.
     steps:
-      - do: Check the issuer and dates of the certificate served at the controller's address.
+      - check: Check the issuer and dates of the certificate served at the controller's address.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
-        stage: tls
-      - do: >-
+        for: tls-fails
+      - repair: >-
           If it has expired, renew it: see `zlog rules show recipe-controller-certificate`. If a proxy or antivirus
           product issued it, exempt the address from TLS inspection.
-        stage: tls
-      - do: If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
+        for: tls-fails
+      - repair: >-
+          If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
         run-on: the client
         warning: >-
           install only a CA that you received from the network administrator; the host will trust everything that it
           signs.
-        stage: tls
-      - do: If the certificate is valid and trusted, check the client's clock.
+        for: tls-fails
+      - check: If the certificate is valid and trusted, check the client's clock.
         command: '@show-clock'
         run-on: the client
     see-also: >-
@@ -78,35 +79,33 @@ signatures:
       API requests got no response, so the client could not authenticate, create sessions or update its services.
     causes:
       - cause: The TLS handshake failed.
-        if: {text: [software caused connection abort]}
-        stage: tls
-      - cause: The controller's hostname does not resolve.
-        if: {text: [unknown node or service]}
-        stage: dns
+        if: {text: [software caused connection abort], state: tls-fails}
+      - id: unknown-node-or
+        cause: The controller's hostname does not resolve.
+        if: {text: [unknown node or service], state: dns-fails}
       - cause: No connection to the API port could be opened.
-        if: {text: [connection refused, connection timed out]}
-        stage: connect
-      - cause: On Windows, a local firewall or another VPN client is blocking the socket.
-        if: {text: [Unknown system error -10013]}
-        stage: connect
+        if: {text: [connection refused, connection timed out], state: connect-fails}
+      - id: unknown-system-error
+        cause: On Windows, a local firewall or another VPN client is blocking the socket.
+        if: {text: [Unknown system error -10013], state: connect-fails}
+      - {id: unknown-node-or-service, if: {text: [unknown node or service, temporary failure]}}
     steps:
-      - do: Restore the DNS record of the controller's hostname, or fix the client's resolver.
-        if: {text: [unknown node or service]}
-      - do: Allow the tunneler through the Windows firewall, or quit the other VPN client.
+      - repair: Restore the DNS record of the controller's hostname, or fix the client's resolver.
+        for: unknown-node-or
+      - repair: Allow the tunneler through the Windows firewall, or quit the other VPN client.
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
-        if: {text: [Unknown system error -10013]}
-      - do: Test the controller's API.
+        for: unknown-system-error
+        risky: true # REVIEW
+      - check: Test the controller's API.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        if: {not-text: [unknown node or service, temporary failure]}
-      - do: Check that the controller is running.
+        for: not unknown-node-or-service
+      - check: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-        stage: connect
-        if: {not-text: [unknown node or service, temporary failure]}
-      - do: Start the controller if it is stopped; otherwise open its API port in the firewalls on the path.
-        if: {not-text: [unknown node or service, temporary failure]}
-        stage: connect
+        for: [not unknown-node-or-service, connect-fails]
+      - repair: Start the controller if it is stopped; otherwise open its API port in the firewalls on the path.
+        for: [not unknown-node-or-service, connect-fails]
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
   - id: client-controller-list-not-updated
@@ -161,22 +160,22 @@ signatures:
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
       - cause: The controllers are down or have moved to a new address.
     steps:
-      - do: Check that a controller is reachable.
+      - check: Check that a controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: If it is not, restore the network or start the controller; the client retries automatically.
+      - repair: If it is not, restore the network or start the controller; the client retries automatically.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - do: If the controller has moved, point its old DNS name at the new address and keep that name in its SANs.
-      - do: If you cannot keep the old name, stop the tunneler to edit the identity file.
+      - repair: If the controller has moved, point its old DNS name at the new address and keep that name in its SANs.
+      - repair: If you cannot keep the old name, stop the tunneler to edit the identity file.
         command: '@stop ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: stopping the tunneler drops the connections of all of its identities.
-      - do: Back up the identity file, then update the host and port in `ztAPI` and `ztAPIs`.
+      - repair: Back up the identity file, then update the host and port in `ztAPI` and `ztAPIs`.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
-      - do: Start the tunneler.
+      - repair: Start the tunneler.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 
@@ -194,11 +193,12 @@ signatures:
     capture: [ctx]
     meaning: The controller URL is missing or malformed, so the identity does not start and the client does not retry.
     steps:
-      - do: Back up the identity file, then set `ztAPI` and each `ztAPIs` entry to `https://HOST:PORT/edge/client/v1`.
+      - repair: >-
+          Back up the identity file, then set `ztAPI` and each `ztAPIs` entry to `https://HOST:PORT/edge/client/v1`.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
-      - do: Restart the tunneler to reload the file.
+      - repair: Restart the tunneler to reload the file.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
@@ -227,23 +227,25 @@ signatures:
     causes:
       - cause: If all clients fail, the server's certificate has expired or was issued by an untrusted CA.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: If only clients on one network fail, a proxy or antivirus product is intercepting TLS.
         check: run `openssl s_client -connect HOST:PORT -showcerts` from that network.
-        stage: tls
+        if: {state: tls-fails}
       - cause: If only clients that were offline for a long time fail, they missed a CA rotation.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Check the issuer and dates of the server's certificate.
+      - check: Check the issuer and dates of the server's certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
-        stage: tls
-      - do: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
-        stage: tls
-      - do: If the server's own certificate has expired or is untrusted, reissue it from the network's CA.
+        for: tls-fails
+      - repair: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
+        for: tls-fails
+      - repair: If the server's own certificate has expired or is untrusted, reissue it from the network's CA.
         run-on: that controller or router
-        stage: tls
-      - do: Re-enroll a client only if it was offline during a CA rotation.
+        for: tls-fails
+      - repair: Re-enroll a client only if it was offline during a CA rotation.
+        risky: true # REVIEW
+        for: any
     see-also: The server logs a matching handshake error at the same time.
 
   - id: client-ca-not-loaded
@@ -259,17 +261,19 @@ signatures:
     retried: {limit: 5m}
     meaning: >-
       The TLS library could not load a CA bundle or the system trust store, so it cannot verify servers against it.
+    causes:
+      - {id: failed-load-ca, if: {text: [failed to load CA]}}
     steps:
-      - do: Restore `id.ca` in the identity file from a backup, or correct the path that it names.
+      - repair: Restore `id.ca` in the identity file from a backup, or correct the path that it names.
         run-on: the client
-        if: {text: [failed to load CA]}
-      - do: Install or repair the system's CA certificates, such as the `ca-certificates` package on Linux.
+        for: failed-load-ca
+      - repair: Install or repair the system's CA certificates, such as the `ca-certificates` package on Linux.
         run-on: the client
-        if: {not-text: [failed to load CA]}
-      - do: Restart the client to reload the certificates.
-        always: true
+        for: not failed-load-ca
+      - repair: Restart the client to reload the certificates.
         run-on: the client
         warning: restarting drops the connections of all of its identities.
+        for: any
     samples:
       match:
         - '(7)[       12.000]    WARN tlsuv:engine.c:304 failed to find any of the system CA bundles'
@@ -314,36 +318,40 @@ signatures:
         if: {text: [INVALID_AUTH_METHOD]}
       - cause: A proxy altered the request, or the client and controller versions are incompatible.
         if: {text: [METHOD_NOT_ALLOWED, COULD_NOT_PARSE_BODY]}
-      - cause: The identity no longer has permission to dial or bind the service.
+      - id: invalid-field
+        cause: The identity no longer has permission to dial or bind the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [INVALID_FIELD]}
-      - cause: The enrollment token has expired.
+      - id: enrollment-expired
+        cause: The enrollment token has expired.
         check: run `ziti edge list enrollments`.
         if: {text: [ENROLLMENT_EXPIRED]}
       - cause: The controller is overloaded.
         if: {text: [SERVER_TOO_MANY_REQUESTS, TIMEOUT]}
-      - cause: The cluster has no leader.
+      - id: cluster-no-leader
+        cause: The cluster has no leader.
         check: run `ziti agent cluster list` on a controller.
         if: {text: [CLUSTER_NO_LEADER]}
       - cause: The controller hit an internal error, which its log describes.
         if: {text: [UNHANDLED]}
     steps:
-      - do: Check the identity's permissions for the service.
+      - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        if: {text: [INVALID_FIELD]}
-      - do: Delete the expired enrollment, using its ID from `ziti edge list enrollments`.
+        for: invalid-field
+      - repair: Delete the expired enrollment, using its ID from `ziti edge list enrollments`.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        if: {text: [ENROLLMENT_EXPIRED]}
-      - do: Issue a new enrollment token, valid for 30 minutes.
+        for: enrollment-expired
+        risky: true # REVIEW
+      - repair: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {text: [ENROLLMENT_EXPIRED]}
-      - do: Find out which controllers are disconnected.
+        for: enrollment-expired
+      - investigate: Find out which controllers are disconnected.
         command: '@cluster list'
         run-on: one of the controllers
-        if: {text: [CLUSTER_NO_LEADER]}
-      - do: Read the controller's log for details.
+        for: cluster-no-leader
+      - investigate: Read the controller's log for details.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
 
@@ -373,13 +381,13 @@ signatures:
       - cause: The address or port in the identity file belongs to a different service.
       - cause: The client is much older than the controller.
     steps:
-      - do: Check that the address returns the controller's version.
+      - check: Check that the address returns the controller's version.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: >-
+      - repair: >-
           If another server responds, route the address directly to the controller, without a web proxy or captive
           portal.
-      - do: If the controller responds correctly, upgrade the client.
+      - prevent: If the controller responds correctly, upgrade the client.
         run-on: the client
 
   - id: client-controller-address-changed

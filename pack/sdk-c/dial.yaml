@@ -21,35 +21,39 @@ signatures:
         if: {text: [connection is closed]}
       - cause: No edge router was connected, or the hosting application did not respond.
         if: {text: [operation did not complete in time]}
-      - cause: >-
+      - id: service-not-available
+        cause: >-
           The identity has no Dial permission, or the service was deleted; see the preceding `not authorized to Dial`
           or `is not available for`.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [service not available]}
       - cause: The identity was not authenticated at the time.
         if: {text: [invalid state]}
-      - cause: The identity and the service have no online edge router in common.
+      - id: ziti-edge-router
+        cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [ziti edge router is not available]}
-      - cause: The device fails one of the policy's posture checks.
+      - id: failed-posture-check
+        cause: The device fails one of the policy's posture checks.
         if: {text: [failed posture check]}
       - cause: End-to-end encryption could not be negotiated.
         if: {text: [crypto failure]}
       - cause: The controller returned a code that the SDK does not recognize; see the preceding `unmapped error code`.
         if: {text: ['WTF: programming error']}
     steps:
-      - do: Find the service and the reason in the preceding log lines.
+      - investigate: Find the service and the reason in the preceding log lines.
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
-        finds: reason
-      - do: If the identity should have access, add it to a Dial policy for the service.
+        for: error-unknown
+      - repair: If the identity should have access, add it to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        if: {text: [service not available]}
-      - do: Start an edge router that the identity and the service are both allowed to use, or allow them one.
-        if: {text: [ziti edge router is not available]}
-      - do: Meet the posture check, for example by entering an MFA code or starting the required process.
-        if: {text: [failed posture check]}
+        for: service-not-available
+        risky: true # REVIEW
+      - repair: Start an edge router that the identity and the service are both allowed to use, or allow them one.
+        for: ziti-edge-router
+      - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
+        for: failed-posture-check
     see-also: The application sees a refused connection. Successful dials are not logged at INFO level.
 
   - id: sdk-application-dial-failed
@@ -64,9 +68,9 @@ signatures:
     retried: {success: [client-reached-router]}
     meaning: The application's `Ziti_connect` call failed for the reason in parentheses.
     steps:
-      - do: Troubleshoot the error in the preceding lines of the application's log, which name the service.
+      - repair: Troubleshoot the error in the preceding lines of the application's log, which name the service.
         run-on: the client
-      - do: Check the identity's permissions and routers for the service.
+      - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
     samples:
       match:
@@ -92,29 +96,31 @@ signatures:
       - cause: The hosting identity has no Bind policy, or the service has no host config.
         check: run `ziti edge policy-advisor services SERVICE -q`.
         after: [write-service-policy, dial-policy-changed]
-      - cause: >-
+      - id: for-instance-id
+        cause: >-
           No terminator matches the intercept config's `dialOptions.identity`. An empty instance ID means that every
           host binds with a name but the client requested none.
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.
         if: {text: [for instanceId]}
     steps:
-      - do: List the service's terminators and their identities.
+      - check: List the service's terminators and their identities.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: If there are none, start the hosting tunneler or application.
+      - repair: If there are none, start the hosting tunneler or application.
         command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
-      - do: If it is already running, check that its identity has Bind permission.
+      - check: If it is already running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
-      - do: If the identity should host the service but lacks permission, create a Bind policy.
+      - repair: If the identity should host the service but lacks permission, create a Bind policy.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
         warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
-      - do: Check that the service has a host config, which tunnelers require.
+        risky: true # REVIEW
+      - check: Check that the service has a host config, which tunnelers require.
         command: ziti edge list service configs {service} -j
-      - do: >-
+      - repair: >-
           Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or
           `bindUsingEdgeIdentity` in the host config.
         warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
-        if: {text: [for instanceId]}
+        for: for-instance-id
     see-also: >-
       The controller logs the same error in `responded with error`, with the `routerId`. On the hosting tunneler, look
       for `unable to host service` or `failed to get session for service`. The Go SDK and `ziti tunnel` wrap it in
@@ -137,14 +143,14 @@ signatures:
       - cause: The terminating router is down or has lost its control channel.
         check: run `ziti edge list edge-routers`.
     steps:
-      - do: Find the routers that terminate the service.
+      - check: Find the routers that terminate the service.
         command: ziti edge list terminators 'service.name="{service}" or service="{service}"'
-      - do: Check which of those routers are offline.
+      - check: Check which of those routers are offline.
         command: ziti edge list edge-routers 'true limit none'
-      - do: Start the router, or restore its connection to the controller.
+      - repair: Start the router, or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
-      - do: Give the hosting identity access to a second router for redundancy.
+      - repair: Give the hosting identity access to a second router for redundancy.
     see-also: The controller logs the routers' disconnects shortly before.
 
   - id: client-dial-circuit-failed
@@ -162,32 +168,34 @@ signatures:
     causes:
       - cause: The hosting tunneler could not reach the backend server, or its host config does not allow the address.
         if: {text: [rejected by application]}
-      - cause: A router that hosts the service cannot reach the backend server.
+      - id: connection-refused
+        cause: A router that hosts the service cannot reach the backend server.
         if: {text: [connection refused, i/o timeout]}
-      - cause: A router on the path did not respond in time.
+      - id: timeout-creating-routes
+        cause: A router on the path did not respond in time.
         if: {text: [timeout creating routes]}
       - cause: The hosting application had just disconnected, leaving a stale terminator.
         check: run `ziti edge list terminators 'service.name="SERVICE"'`.
         if: {text: [host for terminator address … not found]}
     steps:
-      - do: Find the failed connection in the hosting tunneler's log.
+      - investigate: Find the failed connection in the hosting tunneler's log.
         command: '@log ziti-edge-tunnel | @search hosted_service'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
-        if: {not-text: [connection refused, i/o timeout, timeout creating routes]}
-      - do: Check the load and the control channel of the routers on the path, and restart one that does not respond.
-        if: {text: [timeout creating routes]}
+        for: not connection-refused or timeout-creating-routes
+      - repair: >-
+          Check the load and the control channel of the routers on the path, and restart one that does not respond.
         warning: restarting drops all connections through that router.
-      - do: Look up the backend address in the service's host config.
+        for: timeout-creating-routes
+      - check: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
-        if: {not-text: [timeout creating routes]}
-      - do: Start the backend server, or correct its address in the host config.
-        assumes: server-down
+        for: not timeout-creating-routes
+      - repair: Start the backend server, or correct its address in the host config.
         warning: the host config applies to every host of the service, so a mistake breaks all of them.
-        if: {not-text: [timeout creating routes]}
-      - do: Test that address and port.
+        for: [not timeout-creating-routes, server-down]
+      - check: Test that address and port.
         command: '@test-port {.address} {.port}'
         run-on: the host of the hosting tunneler or router
-        if: {not-text: [timeout creating routes]}
+        for: not timeout-creating-routes
     see-also: >-
       `[c/…]` and `[s/…]` hold the `circuitId`, and `[r/…]` the `routerId`, used in controller and router logs. The
       hosting tunneler logs `connect to … failed` with the service name and the client's identity.
@@ -213,12 +221,12 @@ signatures:
       - cause: The router has lost its control channel.
         check: run `ziti edge list edge-routers`.
     steps:
-      - do: Check that the controller is running.
+      - check: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: Check that the router is online.
+      - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
-      - do: >-
+      - repair: >-
           Start the controller, or restore the router's connection to it. Leave routers and clients running so that
           existing connections survive.
     see-also: >-
@@ -243,19 +251,21 @@ signatures:
       - cause: The Dial policy was deleted or has not reached the router yet.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [no policies provide access]}
-      - cause: The device fails an MFA, process, OS, domain or MAC posture check.
+      - id: policies-failed
+        cause: The device fails an MFA, process, OS, domain or MAC posture check.
         check: run `ziti edge list posture-checks`.
         if: {text: [policies failed]}
     steps:
-      - do: Check that the identity has Dial permission for the service.
+      - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: Review the posture checks and bring the device into compliance.
+      - check: Review the posture checks and bring the device into compliance.
         command: ziti edge list posture-checks 'true limit none'
-        if: {text: [policies failed]}
-      - do: If the identity should have access but has no Dial policy, create one.
+        for: policies-failed
+      - repair: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
-        if: {not-text: [policies failed]}
+        for: not policies-failed
+        risky: true # REVIEW
     see-also: >-
       The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with
       legacy ones, the client logs `failed to get 'Dial' session`.
@@ -281,14 +291,14 @@ signatures:
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
       - cause: The API session expired, for example during sleep.
     steps:
-      - do: Retry the connection.
-      - do: If it fails again, check that the identity still has access to the service.
+      - repair: Retry the connection.
+      - check: If it fails again, check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If it has access, turn the identity off and on.
+      - repair: If it has access, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
-      - do: If the client is an SDK application rather than a tunneler, restart it.
+      - repair: If the client is an SDK application rather than a tunneler, restart it.
         run-on: the client
     see-also: The controller logs `responded with error` with `invalid session`.
 
@@ -313,21 +323,25 @@ signatures:
       - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
       - cause: Every router allowed for the identity and the service is offline.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
-        assumes: router-offline
+        if: {state: router-offline}
       - cause: A router was just added or replaced, and the client's list is stale.
     steps:
-      - do: Check that the identity and the service have an online router in common.
+      - check: Check that the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: >-
+      - repair: >-
           If they do, make that router's advertised address reachable from the client. If it was just added or
           replaced, turn the identity off and on.
-      - do: If they have no router in common, allow the identity to use an online router.
+      - repair: If they have no router in common, allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-      - do: Allow the service to use the same router.
+        risky: true # REVIEW
+        for: any
+      - repair: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-      - do: Look up the common router's advertised address.
+        risky: true # REVIEW
+        for: any
+      - check: Look up the common router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-      - do: Test that address, and fix DNS or the firewall if it is unreachable.
+      - check: Test that address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
     see-also: >-
@@ -349,10 +363,10 @@ signatures:
     retried: {success: [client-reached-router]}
     meaning: The hosting application was not connected to any edge router that is allowed to carry the service.
     steps:
-      - do: Check that the hosting identity and the service have an online router in common.
+      - check: Check that the hosting identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If they have none, start an allowed router or allow them an online one.
-      - do: If they have one, make its advertised address reachable from the hosting application.
+      - repair: If they have none, start an allowed router or allow them an online one.
+      - repair: If they have one, make its advertised address reachable from the hosting application.
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:connect.c:345 connect_timeout() conn[0.1/Binding] bind timeout: no suitable edge router'
@@ -378,13 +392,13 @@ signatures:
         check: the router logs `failed to dial fabric` with `timeout waiting for message reply`.
       - cause: The connection to the edge router has stalled, as shown by `no read/write traffic` on the same `ch[N]`.
     steps:
-      - do: Check whether the hosting tunneler received the dial at that time.
+      - investigate: Check whether the hosting tunneler received the dial at that time.
         command: "@log ziti-edge-tunnel | @search 'incoming connection'"
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
-      - do: If the dial never arrived there, check the controller.
+      - check: If the dial never arrived there, check the controller.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - do: If it did arrive, find out why the backend server is slow to accept connections.
+      - check: If it did arrive, find out why the backend server is slow to accept connections.
     see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
       `conn[Z.N/…]`. ziti-edge-tunnel 1.18 ignores the intercept config's `dialOptions.connectTimeoutSeconds`.
@@ -406,10 +420,10 @@ signatures:
       - cause: The identity is waiting for an MFA code or a browser login.
         check: run `ziti-edge-tunnel tunnel_status`.
     steps:
-      - do: Check whether the identity is waiting for MFA or a browser login.
+      - check: Check whether the identity is waiting for MFA or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-      - do: If it is not, read the preceding log lines to find out why authentication failed.
+      - check: If it is not, read the preceding log lines to find out why authentication failed.
     see-also: '`ziti dial failed: invalid state` follows.'
 
   - id: client-dial-not-permitted
@@ -429,11 +443,12 @@ signatures:
       - cause: The service was deleted or renamed.
         check: run `ziti edge list services 'name="SERVICE"'`.
     steps:
-      - do: Check the identity's permissions for the service.
+      - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q
-      - do: If the identity should have access, create a Dial policy.
+      - repair: If the identity should have access, create a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
+        risky: true # REVIEW
     see-also: The dial never reaches a router, and the controller logs nothing at INFO level.
 
   - id: client-session-refused
@@ -454,38 +469,46 @@ signatures:
     meaning: The controller issued no session for the service, so the client cannot dial it.
     resolved-meaning: The controller issued no session for the service, so the client could not dial it.
     causes:
-      - cause: The policies give the identity and the service no edge router in common.
+      - id: no-edge-routers
+        cause: The policies give the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
-      - cause: The device fails one of the policy's posture checks.
+      - id: invalid-posture
+        cause: The device fails one of the policy's posture checks.
         check: run `ziti edge list posture-checks`.
         if: {text: [INVALID_POSTURE]}
-      - cause: The API session expired, and the client will re-authenticate shortly.
+      - id: unauthorized
+        cause: The API session expired, and the client will re-authenticate shortly.
         if: {text: [UNAUTHORIZED]}
-      - cause: The service was deleted or removed from the Dial policy.
+      - id: not-found
+        cause: The service was deleted or removed from the Dial policy.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
-      - cause: The controller did not respond.
+      - id: controller-unavailable
+        cause: The controller did not respond.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: Retry the connection; the client re-authenticates automatically.
-        if: {text: [UNAUTHORIZED]}
-      - do: Meet the posture check, for example by entering an MFA code or starting the required process.
-        if: {text: [INVALID_POSTURE]}
-      - do: If the service exists and the identity should have access, add it to a Dial policy.
+      - repair: Retry the connection; the client re-authenticates automatically.
+        for: unauthorized
+      - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
+        for: invalid-posture
+      - repair: If the service exists and the identity should have access, add it to a Dial policy.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        if: {text: [NOT_FOUND, INVALID_FIELD]}
-      - do: Start the controller, or restore the client's connection to it.
-        if: {text: [CONTROLLER_UNAVAILABLE]}
-      - do: Check the identity's permissions and routers for the service.
+        for: not-found
+        risky: true # REVIEW
+      - repair: Start the controller, or restore the client's connection to it.
+        for: controller-unavailable
+      - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: Allow the identity to use an online router.
+      - repair: Allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
-      - do: Allow the service to use the same router.
+        for: no-edge-routers
+        risky: true # REVIEW
+      - repair: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+        for: no-edge-routers
+        risky: true # REVIEW
     see-also: In C SDK 1.3.3 and later, `API request[/sessions] failed code[…]` precedes this error.
 
   - id: client-dial-no-routers-for-service
@@ -501,19 +524,23 @@ signatures:
     causes:
       - cause: Every router that the policies allow is offline.
         check: run `ziti edge list edge-routers`.
-        assumes: router-offline
+        if: {state: router-offline}
       - cause: The edge router policy or service edge router policy no longer matches any router.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
     steps:
-      - do: Check whether the identity and the service have a router in common.
+      - check: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If a common router is down, start it.
+      - repair: If a common router is down, start it.
         command: '@start ziti-router'
         run-on: that router's host
-        assumes: router-offline
-      - do: If there is no common router, allow the identity to use an online one.
+        for: [router-offline, stopped]
+      - repair: If there is no common router, allow the identity to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-      - do: Allow the service to use the same router.
+        risky: true # REVIEW
+        for: any
+      - repair: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
+        risky: true # REVIEW
+        for: any
     see-also: '`ziti dial failed: ziti edge router is not available` follows.'

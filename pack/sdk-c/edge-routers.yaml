@@ -33,37 +33,39 @@ signatures:
     meaning: The client cannot use {er|this edge router}, and keeps retrying.
     resolved-meaning: The client could not use {er|this edge router}.
     causes:
-      - cause: Nothing accepted connections at the address that the client has for it.
+      - id: connection-refused
+        cause: Nothing accepted connections at the address that the client has for it.
         if: {text: [connection refused]}
       - cause: The router is down, or its edge port is blocked.
         check: run `ziti edge list edge-routers`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The router's advertised address does not resolve or is unreachable from the client.
         check: run `ziti edge list edge-routers 'name="ROUTER"' -j`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The TLS handshake failed; the preceding `tlsuv` message gives the reason.
-        stage: tls
+        if: {state: tls-fails}
       - cause: A local firewall or another VPN client is blocking the connection.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check whether the router is online, and find its advertised address.
+      - check: Check whether the router is online, and find its advertised address.
         command: ziti edge list edge-routers 'name="{router}"' -j
-      - do: >-
+      - repair: >-
           If it is offline, start it. If it is online, open that port or correct `advertise` in its edge listener and
           restart it.
         run-on: '{router|the router''s host}'
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
-        stage: connect
-      - do: If the router was replaced and the client keeps dialing the old one, restart the tunneler.
+        for: connect-fails
+        risky: true # REVIEW
+      - repair: If the router was replaced and the client keeps dialing the old one, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
-        if: {text: [connection refused]}
-      - do: Test the address, and fix DNS or the firewall if it is unreachable.
+        for: connection-refused
+      - check: Test the address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
-        stage: connect
-      - do: Ignore the error if that address is meant only for other sites.
+        for: connect-fails
+      - repair: Ignore the error if that address is meant only for other sites.
     see-also: >-
       A deleted router stays in the client's list until the next refresh, 10 seconds by default in the tunneler.
 
@@ -86,9 +88,9 @@ signatures:
     retried: {limit: 10m, once: true}
     meaning: An established connection to a controller or edge router closed.
     steps:
-      - do: Wait a minute for the client to reconnect.
-        assumes: just-began
-      - do: If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
+      - repair: Wait a minute for the client to reconnect.
+        for: just-began
+      - check: If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
 
   - id: client-edge-router-lost
     title: Client disconnected from an edge router
@@ -121,14 +123,14 @@ signatures:
       - cause: The client closed the connection after it received a malformed message.
         if: {text: [failed to parse incoming message]}
     steps:
-      - do: Find the reason in the router's log.
+      - investigate: Find the reason in the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: '{router|that router''s host}'
-        finds: peer-reason
-      - do: If it rejects tokens as expired, check its clock, and correct it.
+        for: peer-error-unknown
+      - check: If it rejects tokens as expired, check its clock, and correct it.
         command: '@show-clock'
         run-on: '{router|that router''s host}'
-      - do: If the router is stopped, start it. If it logged nothing, check the client's network.
+      - repair: If the router is stopped, start it. If it logged nothing, check the client's network.
 
   - id: client-edge-router-hung-up
     title: Edge router connection closed before the hello response
@@ -150,9 +152,9 @@ signatures:
         check: read the router's log at that time.
       - cause: A load balancer or firewall allows the TLS handshake but blocks the traffic that follows.
     steps:
-      - do: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
-        assumes: just-began
-      - do: If the error persists, read the router's log.
+      - repair: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
+        for: just-began
+      - check: If the error persists, read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
@@ -177,16 +179,16 @@ signatures:
       - cause: The API session has expired.
       - cause: The client's certificate has expired or does not match the API session.
     steps:
-      - do: Check that the router is online and whether other routers accept the client.
+      - check: Check that the router is online and whether other routers accept the client.
         command: ziti edge list edge-routers 'name="{router}"'
-      - do: If only this router rejects it, look for control channel errors in the router's log.
+      - check: If only this router rejects it, look for control channel errors in the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
-      - do: If every router rejects it, turn the identity off and on to re-authenticate.
+      - repair: If every router rejects it, turn the identity off and on to re-authenticate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
-      - do: If the router reports an expired or invalid client certificate after that, enroll the identity again.
+      - repair: If the router reports an expired or invalid client certificate after that, enroll the identity again.
     see-also: >-
       Often the client logs no error, only repeated `{quote:edge-connected}` and `channel disconnected` in the
       same second. The router logs `no api session found for token` or `invalid client certificate for api session`.
@@ -209,10 +211,10 @@ signatures:
       - cause: The device slept or changed networks.
       - cause: If other clients report the same error, the router is overloaded or hung.
     steps:
-      - do: Wait for the client to reconnect.
-        assumes: just-began
-      - do: If this recurs at regular intervals, raise the idle timeout on the firewall.
-      - do: If other clients are affected, read the router's log.
+      - repair: Wait for the client to reconnect.
+        for: just-began
+      - repair: If this recurs at regular intervals, raise the idle timeout on the firewall.
+      - check: If other clients are affected, read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
@@ -232,10 +234,10 @@ signatures:
       - cause: The network path to the router is congested or losing packets.
       - cause: The client's host is overloaded.
     steps:
-      - do: Measure latency and packet loss to the router.
+      - check: Measure latency and packet loss to the router.
         command: ping -c 20 {.host}
         run-on: the client
-      - do: Look for large transfers by other applications, and check the host's load.
+      - check: Look for large transfers by other applications, and check the host's load.
         run-on: the client
 
   - id: client-waits-for-login-before-routers

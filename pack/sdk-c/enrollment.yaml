@@ -22,19 +22,19 @@ signatures:
         check: run `ziti edge list enrollments`.
       - cause: An old client reached a different member of an HA cluster.
     steps:
-      - do: Check which certificate is served at the controller's address.
+      - check: Check which certificate is served at the controller's address.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
-      - do: >-
+      - repair: >-
           If it is not from the network's own CA, pass TLS through to the controller, and use a different hostname for
           any public certificate in `alt_server_certs`. If it is the right one, upgrade the client.
-      - do: >-
+      - repair: >-
           If the controller's certificate or address changed, issue a new token with `ziti edge create enrollment
           ott`, after deleting the old enrollment.
         warning: >-
           deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
           about to use it.
-      - do: If the controllers form an HA cluster and the client's C SDK is older than 1.3.5, upgrade the client.
+      - prevent: If the controllers form an HA cluster and the client's C SDK is older than 1.3.5, upgrade the client.
         run-on: the client
     see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 
@@ -52,18 +52,19 @@ signatures:
     causes:
       - cause: The controller's hostname does not resolve on this host.
         check: a preceding line has `unknown node or service`.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The controller is down, or a firewall or proxy blocks its port.
         check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: A different server responded, as shown by a preceding `failed to verify JWT signature`.
     steps:
-      - do: Test the controller URL from the token.
+      - check: Test the controller URL from the token.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: >-
+      - repair: >-
           Fix DNS or add a hosts entry if the name does not resolve; otherwise start the controller or open its port.
-      - do: Enroll again with the same token.
+        risky: true # REVIEW
+      - repair: Enroll again with the same token.
 
   - id: enroll-refused
     title: Client enrollment failed
@@ -84,46 +85,51 @@ signatures:
       - cause: The enrollment token has expired.
         check: run `ziti edge list enrollments`.
         if: {text: [ENROLLMENT_EXPIRED]}
-      - cause: Another identity already uses this key and certificate.
+      - id: cert-in-use
+        cause: Another identity already uses this key and certificate.
         check: run `ziti edge list authenticators`.
         if: {text: [CERT_IN_USE]}
-      - cause: The certificate's CA is not registered with the controller or is not verified.
+      - id: cert-failed-validation
+        cause: The certificate's CA is not registered with the controller or is not verified.
         check: run `ziti edge list cas`.
         if: {text: [CERT_FAILED_VALIDATION]}
-      - cause: The client's certificate did not reach the controller, has expired or is not from the token's CA.
+      - id: certificate-failed-validation
+        cause: The client's certificate did not reach the controller, has expired or is not from the token's CA.
         if: {text: [CERTIFICATE_FAILED_VALIDATION]}
-      - cause: The certificate does not match its CA's `externalIdClaim`.
+      - id: missing-cert-claim
+        cause: The certificate does not match its CA's `externalIdClaim`.
         if: {text: [MISSING_CERT_CLAIM]}
+      - {id: invalid-enrollment-token, if: {text: [INVALID_ENROLLMENT_TOKEN, not accepted]}}
+      - {id: failed-validation, if: {text: [FAILED_VALIDATION]}}
     steps:
-      - do: Enroll with a valid certificate from the token's CA, and pass TLS through any proxy to the controller.
-        if: {text: [CERTIFICATE_FAILED_VALIDATION]}
-      - do: Compare the certificate with the CA's claim.
+      - repair: Enroll with a valid certificate from the token's CA, and pass TLS through any proxy to the controller.
+        for: certificate-failed-validation
+      - check: Compare the certificate with the CA's claim.
         command: zlog rules show sdk-code-missing-cert-claim
-        if: {text: [MISSING_CERT_CLAIM]}
-      - do: Look for an identity file from an earlier attempt that consumed the token, and use it.
+        for: missing-cert-claim
+      - check: Look for an identity file from an earlier attempt that consumed the token, and use it.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
-        if: {text: [INVALID_ENROLLMENT_TOKEN, not accepted]}
-      - do: Check that the certificate's CA is registered and verified.
+        for: invalid-enrollment-token
+      - check: Check that the certificate's CA is registered and verified.
         command: ziti edge list cas
-        if: {text: [CERT_FAILED_VALIDATION]}
-      - do: Register and verify that CA, and enable it for enrollment.
+        for: cert-failed-validation
+      - repair: Register and verify that CA, and enable it for enrollment.
         warning: with automatic enrollment (`--autoca`), anyone with a certificate from that CA can create an identity.
-        if: {text: [CERT_FAILED_VALIDATION]}
-      - do: Issue a separate key and certificate for this device, and enroll with them.
-        if: {text: [CERT_IN_USE]}
-      - do: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
+        for: cert-failed-validation
+      - repair: Issue a separate key and certificate for this device, and enroll with them.
+        for: cert-in-use
+      - repair: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {not-text: [CERT_IN_USE, FAILED_VALIDATION, MISSING_CERT_CLAIM]}
-        always: true
-      - do: >-
+        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
+      - repair: >-
           If that returns `ENROLLMENT_EXISTS`, delete the old enrollment, using its ID from `ziti edge list
           enrollments`, and retry.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        if: {not-text: [CERT_IN_USE, FAILED_VALIDATION, MISSING_CERT_CLAIM]}
-        always: true
+        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
+        risky: true # REVIEW
 
   - id: enroll-input-unusable
     symptom: true
@@ -147,38 +153,45 @@ signatures:
       - failed to create file %s/%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: The client cannot enroll with the input that it was given.
     causes:
-      - cause: The file is truncated or is not an enrollment JWT.
+      - id: lacks-dot
+        cause: The file is truncated or is not an enrollment JWT.
         if: {text: [lacks a dot]}
-      - cause: The token is for a third-party CA and requires your own key and certificate.
+      - id: key-required
+        cause: The token is for a third-party CA and requires your own key and certificate.
         if: {text: [key is required]}
-      - cause: Creating an identity through an identity provider requires controller 2.0 or later.
+      - id: requires-v2-0
+        cause: Creating an identity through an identity provider requires controller 2.0 or later.
         if: {text: [requires v2.0+]}
-      - cause: Neither a token nor a controller URL was given.
+      - id: controller-url-required
+        cause: Neither a token nor a controller URL was given.
         if: {text: [controller URL is required]}
-      - cause: The private key given for enrollment is missing, unreadable or not a key.
+      - id: provided-key
+        cause: The private key given for enrollment is missing, unreadable or not a key.
         if: {text: [provided key]}
-      - cause: The client does not support the token's enrollment method or signature algorithm.
+      - id: unknown-enrollment-method
+        cause: The client does not support the token's enrollment method or signature algorithm.
         if: {text: [unknown enrollment method, signature algo]}
-      - cause: The path of the new identity file is too long.
+      - id: file-name-longer
+        cause: The path of the new identity file is too long.
         if: {text: [file name is longer]}
     steps:
-      - do: Download or copy the enrollment token again, and enroll with that file.
+      - repair: Download or copy the enrollment token again, and enroll with that file.
         run-on: the client
-        if: {text: [lacks a dot]}
-      - do: Enroll again with `--cert=FILE --key=FILE`, using the certificate from that CA and its key.
+        for: lacks-dot
+      - repair: Enroll again with `--cert=FILE --key=FILE`, using the certificate from that CA and its key.
         run-on: the client
-        if: {text: [key is required]}
-      - do: Issue a one-time token and enroll with it instead.
+        for: key-required
+      - repair: Issue a one-time token and enroll with it instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {text: [requires v2.0+]}
-      - do: Enroll again with `--jwt=FILE` or `--url=URL`.
-        if: {text: [controller URL is required]}
-      - do: Enroll again with `--key` set to a readable private key.
-        if: {text: [provided key]}
-      - do: Enroll with `ziti edge enroll`, which supports more kinds of token.
-        if: {text: [unknown enrollment method, signature algo]}
-      - do: Enroll again with a shorter identity name.
-        if: {text: [file name is longer]}
+        for: requires-v2-0
+      - repair: Enroll again with `--jwt=FILE` or `--url=URL`.
+        for: controller-url-required
+      - repair: Enroll again with `--key` set to a readable private key.
+        for: provided-key
+      - repair: Enroll with `ziti edge enroll`, which supports more kinds of token.
+        for: unknown-enrollment-method
+      - repair: Enroll again with a shorter identity name.
+        for: file-name-longer
 
   - id: client-enrolment-trouble
     title: Client could not complete enrollment
@@ -202,8 +215,8 @@ signatures:
       - cause: The token, key or URL is invalid.
         check: read the preceding lines.
     steps:
-      - do: Fix the error in this message or the preceding lines, then retry.
-      - do: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.
+      - repair: Fix the error in this message or the preceding lines, then retry.
+      - repair: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: client-enrollment-not-saved
@@ -221,11 +234,11 @@ signatures:
       - cause: The disk is full.
       - cause: The tunneler's user cannot write to the identity directory.
     steps:
-      - do: Check the identity directory's permissions and free space.
+      - check: Check the identity directory's permissions and free space.
         command: sudo ls -ld /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: Free disk space, or make the directory writable by the tunneler.
-      - do: Issue a new token, valid for 30 minutes, and enroll with it under a new file name.
+      - repair: Free disk space, or make the directory writable by the tunneler.
+      - repair: Issue a new token, valid for 30 minutes, and enroll with it under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
     samples:
       match:
@@ -253,9 +266,10 @@ signatures:
       - cause: The provider name is wrong, or the signer is disabled.
       - cause: The signer does not have `enrollToCertEnabled` or `enrollToTokenEnabled` set.
     steps:
-      - do: Check the names and enrollment settings of the signers.
+      - check: Check the names and enrollment settings of the signers.
         command: ziti edge list ext-jwt-signers -j
-      - do: Retry with a provider and mode that are enabled, or create an identity and enroll with its token instead.
+      - repair: >-
+          Retry with a provider and mode that are enabled, or create an identity and enroll with its token instead.
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-edge-tunnel:process_cmd.c:230 enroll_oidc_event_cb() no compatible ext JWT signer available for enrollMode'

@@ -15,7 +15,7 @@ signatures:
       - cause: The browser login was never completed, or its token has expired.
       - cause: The identity was added by controller URL, so it always requires a browser login.
     steps:
-      - do: Log in through the browser; desktop clients have a button next to the identity.
+      - repair: Log in through the browser; desktop clients have a button next to the identity.
         run-on: the client
 
   - id: client-external-token-expired
@@ -29,7 +29,7 @@ signatures:
       - dropping expired token iss[%s] # ziti-sdk-c/library/oidc.c
     meaning: The client no longer sends this token. Requests fail if its auth policy requires the token.
     steps:
-      - do: If the identity has lost its services, log in to the identity provider again.
+      - repair: If the identity has lost its services, log in to the identity provider again.
         run-on: the client
     samples:
       match:
@@ -54,9 +54,9 @@ signatures:
       - cause: The provider name is wrong, or its signer has no `externalAuthUrl` or `clientId`.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Turn the identity off and on, then log in again.
+      - repair: Turn the identity off and on, then log in again.
         run-on: the client
-      - do: If that fails, compare the provider name with the external JWT signers.
+      - check: If that fails, compare the provider name with the external JWT signers.
         command: ziti edge list ext-jwt-signers
 
   - id: client-identity-not-saved
@@ -79,19 +79,21 @@ signatures:
         check: run `ls -l` on the file.
       - cause: The disk is full.
         check: run `df -h`.
-      - cause: >-
+      - id: failed-parse
+        cause: >-
           The existing file is missing or corrupt, so the tunneler cannot update it. Restore it from its `.bak` copy.
         if: {text: [failed to parse]}
     steps:
-      - do: Restore the identity file from its `.bak` copy or a backup, so that the tunneler can save the next update.
+      - repair: >-
+          Restore the identity file from its `.bak` copy or a backup, so that the tunneler can save the next update.
         warning: >-
           do not restart the tunneler until it logs `updated config file`; a renewed certificate exists only in
           memory.
-        if: {text: [failed to parse]}
-      - do: Check the file's owner, permissions and free disk space.
+        for: failed-parse
+      - check: Check the file's owner, permissions and free disk space.
         command: ls -l {.path|the identity file}; df -h {.path|the identity file}
         run-on: the client
-      - do: Make the file and its directory writable by the client, or free disk space.
+      - repair: Make the file and its directory writable by the client, or free disk space.
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
 
   - id: client-identity-updates-disabled
@@ -104,8 +106,8 @@ signatures:
       - identity configuration is not writable, not subscribing to config events # ziti-sdk-c/programs/ziti-prox-c/proxy.c
     meaning: The proxy could not access its identity file at startup, so it does not renew or save the identity.
     steps:
-      - do: Give the proxy the path of an identity file that its user can write.
-      - do: Restart the proxy.
+      - repair: Give the proxy the path of an identity file that its user can write.
+      - repair: Restart the proxy.
         warning: restarting drops the proxy's connections.
     samples:
       match:
@@ -140,14 +142,16 @@ signatures:
       - cause: The `pkcs11://` key URI has the wrong driver, slot, PIN, ID or label.
       - cause: The key was deleted, or is neither an RSA nor an EC key.
     steps:
-      - do: Check that the token is connected and contains the key.
+      - check: Check that the token is connected and contains the key.
         command: pkcs11-tool --module {.driver|the PKCS11 driver library} --login --list-objects
         run-on: the client
         warning: repeated attempts with a wrong PIN can lock the token.
-      - do: Correct the `pkcs11://` URI in the identity file or the `--key` option.
+      - repair: Correct the `pkcs11://` URI in the identity file or the `--key` option.
         warning: a wrong PIN in the URI can lock the token, because every start retries it.
-      - do: If the key is lost, re-enroll the device with a new enrollment token.
+      - repair: If the key is lost, re-enroll the device with a new enrollment token.
         run-on: the client
+        risky: true # REVIEW
+        for: any
 
   - id: client-address-of-no-service
     title: No service matches the dialed address
@@ -164,14 +168,15 @@ signatures:
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
       - cause: The service's intercept.v1 config has a different hostname or port.
     steps:
-      - do: 'Check that the identity has `Dial: Y` for the service.'
+      - check: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Check that the service's intercept config covers the dialed address.
+      - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+      - repair: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
         warning: >-
           a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
           narrows it and revokes access for others. Create another policy instead.
+        risky: true # REVIEW
 
   - id: tunneler-diverter-missing
     title: 'Tunneler exited: diverter binary or interface not found'
@@ -184,10 +189,10 @@ signatures:
       - No valid diverter interfaces found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
     meaning: The `--diverter` and `--diverter-fw` options require zfw and a valid network interface name.
     steps:
-      - do: Check that zfw is installed, and list the interfaces.
+      - check: Check that zfw is installed, and list the interfaces.
         command: ls /opt/openziti/bin/zfw; ip -br link
         run-on: the client
-      - do: >-
+      - repair: >-
           Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter` or
           `ZITI_DIVERTER`.
         run-on: the client
@@ -205,7 +210,7 @@ signatures:
       The upstream DNS socket could not be bound. Service names still resolve, but other queries sent to the tunneler
       fail.
     steps:
-      - do: Fix the error at the end of the message, then restart the tunneler.
+      - repair: Fix the error at the end of the message, then restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client
         warning: restarting drops all connections through the tunneler.
@@ -230,14 +235,14 @@ signatures:
           The policy requires MFA, and the router restarted after the client sent its posture data
           (openziti/ziti#4375).
     steps:
-      - do: Restart the client so that it resends its posture data.
+      - repair: Restart the client so that it resends its posture data.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops all connections through the tunneler.
-      - do: If the error persists, upgrade the client and then the router.
-      - do: If your security policy allows it, temporarily remove the posture check from the service policy.
+      - repair: If the error persists, upgrade the client and then the router.
+      - repair: If your security policy allows it, temporarily remove the posture check from the service policy.
         warning: this admits devices that would fail the check.
-      - do: Restore the posture check once the client and router are upgraded.
+      - repair: Restore the posture check once the client and router are upgraded.
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]
 
   - id: posture-check-not-passed
@@ -251,7 +256,8 @@ signatures:
     meaning: A policy grants the identity access, but one of its posture checks fails.
     resolved-meaning: A policy granted the identity access, but one of its posture checks failed.
     causes:
-      - cause: The router has no current record of an MFA code, as happens after a timeout or a router restart.
+      - id: mfa-never-been
+        cause: The router has no current record of an MFA code, as happens after a timeout or a router restart.
         if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
       - cause: The required process is not running, or runs from a different path.
         if: {text: [no matching process, reported as not running, the process path, paths do not match]}
@@ -262,19 +268,19 @@ signatures:
       - cause: The device's domain is not on the allowed list.
         if: {text: [the values were not equal]}
     steps:
-      - do: Look up the requirements of the posture check named in the message.
+      - check: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks 'true limit none'
-      - do: >-
+      - repair: >-
           Bring the device into compliance, for example by starting the required process or updating the operating
           system.
-      - do: Enter a new MFA code. If there is no prompt, turn the identity off and on.
+      - repair: Enter a new MFA code. If there is no prompt, turn the identity off and on.
         run-on: the client
-        if: {text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
-      - do: If the device should be allowed, add its reported value (`given`) to the posture check.
+        for: mfa-never-been
+      - repair: If the device should be allowed, add its reported value (`given`) to the posture check.
         warning: >-
           this admits every device that reports the same value. The CLI replaces the whole list, so repeat the
           existing values, or other devices lose access.
-        if: {not-text: [MFA has never been passed, last MFA check exceeded, MFA not resupplied]}
+        for: not mfa-never-been
 
   - id: client-second-factor-not-asked
     title: MFA code was submitted with no authentication in progress
@@ -293,9 +299,9 @@ signatures:
       - cause: Authentication had already completed or timed out when the code was entered.
       - cause: This client version cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
     steps:
-      - do: Turn the identity off and on, and enter a code when prompted.
+      - repair: Turn the identity off and on, and enter a code when prompted.
         run-on: the client
-      - do: If the prompt keeps returning, upgrade the client.
+      - prevent: If the prompt keeps returning, upgrade the client.
         run-on: the client
 
   - id: client-address-malformed
@@ -312,7 +318,7 @@ signatures:
     causes:
       - cause: The address is mistyped in the identity file, the command or a service's `intercept.v1` config.
     steps:
-      - do: Correct the logged address at its source. A controller URL has the form `https://HOST:PORT`.
+      - repair: Correct the logged address at its source. A controller URL has the form `https://HOST:PORT`.
 
   - id: client-join-by-address-failed
     title: Enrollment by controller URL failed
@@ -332,15 +338,16 @@ signatures:
       - cause: The URL is unreachable, or the host does not trust its certificate.
         check: run `curl https://HOST:PORT/edge/client/v1/version`.
         if: {text: [failed to fetch, failed to bootstrap]}
-      - cause: The browser login was rejected or not completed.
+      - id: authentication-failed
+        cause: The browser login was rejected or not completed.
         if: {text: [authentication failed]}
     steps:
-      - do: Check that the host can reach the controller and trusts its certificate.
+      - check: Check that the host can reach the controller and trusts its certificate.
         command: '@curl https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - do: If the certificate is not trusted, enroll with a JWT instead.
-      - do: If the browser login failed, enroll again and complete it.
-        if: {text: [authentication failed]}
+      - repair: If the certificate is not trusted, enroll with a JWT instead.
+      - repair: If the browser login failed, enroll again and complete it.
+        for: authentication-failed
 
   - id: client-login-window-trouble
     title: Client did not receive the OIDC callback
@@ -357,7 +364,7 @@ signatures:
     causes:
       - cause: The browser or security software closed the connection early.
     steps:
-      - do: If the identity has no services, log in again and leave the browser tab open until it shows the result.
+      - repair: If the identity has no services, log in again and leave the browser tab open until it shows the result.
         run-on: the client
 
   - id: client-application-socket-trouble
@@ -375,25 +382,29 @@ signatures:
     retried: {}
     meaning: The SDK embedded in an application, such as a Python or Node.js one, could not set up the connection.
     causes:
-      - cause: The service does not exist, or the identity is not allowed to dial it.
+      - id: no-service
+        cause: The service does not exist, or the identity is not allowed to dial it.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: ['no service[']}
-      - cause: The identity was never loaded or has been closed.
+      - id: ziti-handle
+        cause: The identity was never loaded or has been closed.
         if: {text: ['ziti handle[', init/dial]}
-      - cause: The SDK could not attach the application's local socket to the connection.
+      - id: not-connected-in
+        cause: The SDK could not attach the application's local socket to the connection.
         if: {text: [not connected in time, bridge handle]}
     steps:
-      - do: Check that the identity has Dial permission for the service.
+      - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        if: {text: ['no service[']}
-      - do: If it does not, add the identity to a Dial policy for the service.
+        for: no-service
+      - repair: If it does not, add the identity to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        if: {text: ['no service[']}
-      - do: Make the application load its identity before it connects, and keep that identity open.
-        if: {text: ['ziti handle[', init/dial]}
-      - do: Retry the connection, and report the error to the application's developers if it recurs.
-        if: {text: [not connected in time, bridge handle]}
+        for: no-service
+        risky: true # REVIEW
+      - repair: Make the application load its identity before it connects, and keep that identity open.
+        for: ziti-handle
+      - repair: Retry the connection, and report the error to the application's developers if it recurs.
+        for: not-connected-in
 
   - id: client-application-hung-up
     title: Local application closed its connection
@@ -432,15 +443,17 @@ signatures:
       - cause: The interface does not exist.
         check: run `ip -br link`.
       - cause: The tunneler is not running as root and does not have CAP_NET_RAW.
-      - cause: Layer 2 tunneling is available only on Linux and Windows.
+      - id: not-supported-on
+        cause: Layer 2 tunneling is available only on Linux and Windows.
         if: {text: [not supported on this operating system]}
     steps:
-      - do: Start the tunneler without `--l2` and `--pcap-iface`.
-        if: {text: [not supported on this operating system]}
-      - do: List the network interfaces.
+      - repair: Start the tunneler without `--l2` and `--pcap-iface`.
+        for: not-supported-on
+      - check: List the network interfaces.
         command: ip -br link
         run-on: the client (Linux)
-      - do: Correct the interface name with `--pcap-iface`, or run the tunneler as root or with CAP_NET_RAW.
+      - repair: Correct the interface name with `--pcap-iface`, or run the tunneler as root or with CAP_NET_RAW.
+        risky: true # REVIEW
 
   - id: client-layer-two-address-unknown
     title: Tunneler cannot read the MAC address of its layer 2 interface
@@ -452,10 +465,10 @@ signatures:
       - 'pcap: could not read hwaddr for ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
     meaning: The tunneler opened the interface and continues, but layer 2 tunneling may not work without its address.
     steps:
-      - do: List the interfaces and their MAC addresses.
+      - check: List the interfaces and their MAC addresses.
         command: ip -br link
         run-on: the client (Linux)
-      - do: Set `--pcap-iface` to an Ethernet interface that has a MAC address.
+      - repair: Set `--pcap-iface` to an Ethernet interface that has a MAC address.
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-edge-tunnel:pcap.c:223 ziti_pcap_open() pcap: could not read hwaddr for ''any'' -- L2 may not work'
@@ -468,5 +481,5 @@ signatures:
       - unaligned 64-bit atomic operation # go, runtime/internal/atomic/unaligned.go
     meaning: This version has a bug that affects only 32-bit builds. The configuration is not at fault.
     steps:
-      - do: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
-      - do: If you cannot upgrade and the CPU supports it, install a 64-bit operating system and build.
+      - prevent: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
+      - repair: If you cannot upgrade and the CPU supports it, install a 64-bit operating system and build.

@@ -29,47 +29,50 @@ signatures:
     meaning: 'The identity was not loaded, so the tunneler is running without its services.'
     resolved-meaning: 'The identity was not loaded, so the tunneler ran without its services.'
     causes:
-      - cause: The file does not exist.
+      - id: no-such-file
+        cause: The file does not exist.
         headline: 'Identity file {path} does not exist'
         if: {text: [No such file or directory, file no longer exists]}
       - cause: The identity file was deleted or is not readable by the service account.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
       - cause: The file is corrupt, empty or not an identity file.
-      - cause: The private key does not match the certificate.
+      - id: set-own-cert
+        cause: The private key does not match the certificate.
         if: {text: [set_own_cert]}
-      - cause: The file was copied from another host or user, whose keychain holds the private key.
+      - id: keychain
+        cause: The file was copied from another host or user, whose keychain holds the private key.
         if: {text: [keychain]}
     steps:
-      - do: Correct the path given to `--identity`, or enroll the identity to that path.
-        if: {text: [No such file or directory, file no longer exists]}
-      - do: Restore the identity file from its `.bak` copy, or enroll the identity again.
+      - repair: Correct the path given to `--identity`, or enroll the identity to that path.
+        for: no-such-file
+      - repair: Restore the identity file from its `.bak` copy, or enroll the identity again.
         warning: back up the current file first; it may hold the only copy of the private key.
-        if: {text: [set_own_cert]}
-      - do: >-
+        for: set-own-cert
+      - repair: >-
           Enroll the identity again on this host, as the user that runs the tunneler. A keychain key cannot be copied.
-        if: {text: [keychain]}
-      - do: Check the identity file's owner, permissions and size.
+        for: keychain
+      - check: Check the identity file's owner, permissions and size.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: If the owner or permissions are wrong, correct them.
+      - repair: If the owner or permissions are wrong, correct them.
         command: sudo chown ziti:ziti {.file|the full path of the identity file} && sudo chmod 0660 {.file|the full path of the identity file}
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
-      - do: Restart the tunneler to reload the file.
-        always: true
+        risky: true # REVIEW
+      - repair: Restart the tunneler to reload the file.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
-        if: {not-text: [No such file or directory, file no longer exists]}
-      - do: If the file is corrupt, restore its `.bak` copy.
+        for: [not no-such-file, any]
+      - repair: If the file is corrupt, restore its `.bak` copy.
         command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
-      - do: If the file cannot be recovered, issue a new enrollment token, valid for 30 minutes.
+      - repair: If the file cannot be recovered, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token, using a new identity file name.
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
@@ -100,31 +103,35 @@ signatures:
       is locked out if the certificate expires first.
     causes:
       - cause: The controller rejected the request or did not respond. The client retries when it next authenticates.
-      - cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.
+      - id: not-handling-ziti
+        cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.
         if: {text: [not handling ZitiConfigEvent]}
-      - cause: The controller has already switched to the new certificate, which the client could not load.
+      - id: did-not-match
+        cause: The controller has already switched to the new certificate, which the client could not load.
         if: {text: [did not match key]}
     steps:
-      - do: Issue a new token and enroll under a new file name; the controller no longer accepts the old certificate.
+      - repair: >-
+          Issue a new token and enroll under a new file name; the controller no longer accepts the old certificate.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {text: [did not match key]}
-      - do: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
-        if: {text: [not handling ZitiConfigEvent]}
-      - do: Fix the error at the end of the message. The controller logs only unexpected errors, not rejections.
-        if: {not-text: [not handling ZitiConfigEvent]}
-      - do: >-
+        for: did-not-match
+      - repair: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
+        for: not-handling-ziti
+      - repair: Fix the error at the end of the message. The controller logs only unexpected errors, not rejections.
+        for: not not-handling-ziti
+      - check: >-
           Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
           policy does.
         command: ziti edge list auth-policies
-      - do: If the certificate is still valid, turn the identity off and on to retry the renewal.
+      - repair: If the certificate is still valid, turn the identity off and on to retry the renewal.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: >-
           this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
           expired certificate, the identity may be locked out.
-      - do: If the certificate has expired and authentication fails, issue a new enrollment token, valid for 30 minutes.
+      - repair: >-
+          If the certificate has expired and authentication fails, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - do: Enroll with the new token, using a new identity file name.
+      - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
@@ -146,10 +153,10 @@ signatures:
       The client keeps its current CA bundle and tries again when it next authenticates. Until then, it does not trust
       a newly added CA.
     steps:
-      - do: Check that the controller's address returns the bundle as base64 text, and not a proxy's error page.
+      - check: Check that the controller's address returns the bundle as base64 text, and not a proxy's error page.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
         run-on: the client
-      - do: If another server responds, route the address directly to the controller.
+      - repair: If another server responds, route the address directly to the controller.
     samples:
       match: ['(77)[        1.250]   ERROR ziti-sdk:ziti.c:1792 ca_bundle_cb() ztx[1] failed to parse updated CA bundle']
 
@@ -183,26 +190,27 @@ signatures:
       - cause: The disk is full.
         check: run `df -h`.
     steps:
-      - do: Check permissions and free disk space. Do not restart the tunneler yet.
+      - check: Check permissions and free disk space. Do not restart the tunneler yet.
         command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: Free disk space if needed, and restore the tunneler's ownership of the identity files.
+      - repair: Free disk space if needed, and restore the tunneler's ownership of the identity files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-      - do: Find the ID of the identity's authenticator.
+        risky: true # REVIEW
+      - check: Find the ID of the identity's authenticator.
         command: ziti edge list authenticators 'identity.name="{.identity}"'
-      - do: Request another certificate renewal (controller and CLI 1.6.2 and later).
+      - repair: Request another certificate renewal (controller and CLI 1.6.2 and later).
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
-      - do: Turn the identity off and on so that it renews and saves the certificate.
+      - repair: Turn the identity off and on so that it renews and saves the certificate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: >-
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
-      - do: Before any restart, confirm that the identity file has a new modification time.
+      - check: Before any restart, confirm that the identity file has a new modification time.
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: If a restart has already locked the identity out, issue a new token and enroll under a new file name.
+      - repair: If a restart has already locked the identity out, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
@@ -232,8 +240,8 @@ signatures:
     causes:
       - cause: The controller rejected the request or did not respond.
     steps:
-      - do: If the message shows that the controller did not respond, restore the client's connection to it.
-      - do: Turn the identity off and on to request a new certificate.
+      - repair: If the message shows that the controller did not respond, restore the client's connection to it.
+      - repair: Turn the identity off and on to request a new certificate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
@@ -261,17 +269,18 @@ signatures:
       - cause: The container has no volume or a read-only one.
         check: run `docker inspect CONTAINER`.
     steps:
-      - do: Check who owns the identity directory and files.
+      - check: Check who owns the identity directory and files.
         command: sudo ls -la /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - do: Restore the tunneler's ownership of the directory and files.
+      - repair: Restore the tunneler's ownership of the directory and files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-      - do: If the tunneler runs in a container, copy the identity out of it first.
+        risky: true # REVIEW
+      - repair: If the tunneler runs in a container, copy the identity out of it first.
         command: docker cp {.container}:/ziti-edge-tunnel .
         run-on: the container host
         warning: do not remove or replace the container until this is done; it may hold the only copy of the identity.
-      - do: >-
+      - repair: >-
           Put the copy in a writable volume, stop the old container, and start a new one with that volume and your
           existing options.
         command: docker run -v {.volume}:/ziti-edge-tunnel {.image}
@@ -319,11 +328,13 @@ signatures:
       - cause: The key was deleted.
         check: the identity previously worked on this host.
     steps:
-      - do: Check that the user running the client can access the key.
+      - check: Check that the user running the client can access the key.
         run-on: the client
-      - do: If it cannot, run the client as the user who enrolled it, or grant read access to the key file.
-      - do: If the key is lost, re-enroll the device with a new token.
+      - repair: If it cannot, run the client as the user who enrolled it, or grant read access to the key file.
+      - repair: If the key is lost, re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+        risky: true # REVIEW
+        for: any
 
   - id: client-key-not-created
     title: Client could not create a private key
@@ -351,9 +362,9 @@ signatures:
     causes:
       - cause: The keychain, TPM or PKCS#11 token is locked or unavailable, or does not support the key type.
     steps:
-      - do: Unlock the keychain or token for the user that runs the client, and enroll again.
+      - repair: Unlock the keychain or token for the user that runs the client, and enroll again.
         run-on: the client
-      - do: If that fails, enroll without the keychain or token.
+      - repair: If that fails, enroll without the keychain or token.
         warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
     samples:
       match:

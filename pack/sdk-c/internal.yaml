@@ -102,7 +102,7 @@ signatures:
       - 'failed to parse json command: %s, received[%s]' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: An identity file, service config, API response or IPC command is not the JSON that the SDK expects.
     steps:
-      - do: Find the document in the surrounding lines, and correct it at its source.
+      - repair: Find the document in the surrounding lines, and correct it at its source.
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-sdk:model_support.c:202 model_parse() json parse error: unexpected character'
@@ -128,7 +128,7 @@ signatures:
       - unexpected NULL MFA code # ziti-sdk-c/library/auth_queries.c
     meaning: The call had an unsupported argument, or the identity or connection was in the wrong state for it.
     steps:
-      - do: If the application's connections fail, report this message to its developers.
+      - prevent: If the application's connections fail, report this message to its developers.
     samples:
       match:
         - '(77)[        1.250]   ERROR ziti-sdk:conn_bridge.c:192 ziti_conn_bridge_fd() unsupported fd type'
@@ -143,7 +143,7 @@ signatures:
       - unknown posture query type for id[%s] # ziti-sdk-c/library/posture.c
     meaning: The client cannot answer this type of query, so the authentication or posture check cannot succeed.
     steps:
-      - do: Upgrade the client.
+      - prevent: Upgrade the client.
         run-on: the client
     samples:
       match:
@@ -158,7 +158,7 @@ signatures:
       - 'ziti dump to file failed. Unable to Read / Write / Create File' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
     meaning: The diagnostic dump was not written. Traffic is unaffected.
     steps:
-      - do: Repeat the dump with an existing directory that the tunneler's user can write.
+      - repair: Repeat the dump with an existing directory that the tunneler's user can write.
     samples:
       match:
         - '(77)[        1.250]   ERROR tunnel-cbs:ziti_tunnel_ctrl.c:190 ziti_dump_to_file() ziti dump to file failed. Unable to Read / Write / Create File'
@@ -198,15 +198,15 @@ signatures:
     causes:
       - cause: The host has no network connection, or its DNS server is not responding.
         check: run `getent hosts HOST`.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The controller is down or has moved to a new address.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check that the controller's hostname and port are reachable.
+      - check: Check that the controller's hostname and port are reachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
-        stage: connect
-      - do: Restore DNS or the network path, or start the controller. The client retries automatically.
+        for: connect-fails
+      - repair: Restore DNS or the network path, or start the controller. The client retries automatically.
     see-also: '`failed connect` is also logged for edge router connections; the next lines show which one failed.'
 
   - id: client-identity-files-unusable
@@ -238,12 +238,12 @@ signatures:
       - cause: The file has no controller URL in `ztAPI`.
         if: {text: [controller URL should be provided, controller/tls has to be set]}
     steps:
-      - do: Check that the identity file is complete and that the files it references exist.
+      - check: Check that the identity file is complete and that the files it references exist.
         command: ls -l {.identity}.json
         run-on: the client
-      - do: Correct any wrong paths in the file, or restore it from its `.bak` copy, and load the identity again.
+      - repair: Correct any wrong paths in the file, or restore it from its `.bak` copy, and load the identity again.
         warning: keep a copy of the current file; it may hold the only copy of the private key.
-      - do: If it cannot be recovered, issue a new token and enroll under a new file name.
+      - repair: If it cannot be recovered, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: client-refused-with-reason
@@ -266,9 +266,9 @@ signatures:
       - cause: The service has no terminators, or this identity has no access to it.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: Compare the error after `reason=` with the hosting application's log at the same time.
+      - investigate: Compare the error after `reason=` with the hosting application's log at the same time.
         run-on: the hosting tunneler's host
-      - do: >-
+      - repair: >-
           Start the backend server or the hosting application, or restore the identity's access, as the error
           indicates.
 
@@ -286,10 +286,10 @@ signatures:
       - 'tap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
     meaning: A memory allocation failed, so the client will drop packets or crash.
     steps:
-      - do: List the processes that use the most memory.
+      - check: List the processes that use the most memory.
         command: ps aux --sort=-rss | head
         run-on: the client
-      - do: If the client's memory use grows steadily, upgrade it.
+      - prevent: If the client's memory use grows steadily, upgrade it.
 
   - id: tun-device-poll-failed
     title: The tunneler stopped reading from its TUN device
@@ -302,7 +302,7 @@ signatures:
       Polling the TUN device failed, so the tunneler no longer reads packets from it. The process keeps running, but
       intercepted services are unreachable until it is restarted.
     steps:
-      - do: Restart the tunneler.
+      - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the device
         warning: all connections through this tunneler are dropped, including those to services that it hosts.

@@ -21,30 +21,31 @@ signatures:
     capture: [ctx]
     meaning: The client could not enroll the identity in MFA.
     causes:
-      - cause: The client is too old to enroll in MFA during authentication, and its auth policy already requires MFA.
+      - id: unauthorized
+        cause: The client is too old to enroll in MFA during authentication, and its auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
         if: {text: [UNAUTHORIZED]}
       - cause: The client had no API session, or the controller rejected the request or did not respond.
         check: read the client's other messages at that time.
         confirmed-by: [no api session token set]
     steps:
-      - do: Check whether the identity's auth policy sets `requireTotp`.
+      - check: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
-        if: {text: [UNAUTHORIZED]}
-      - do: If it does, upgrade the client; newer versions enroll in MFA during authentication.
+        for: unauthorized
+      - repair: If it does, upgrade the client; newer versions enroll in MFA during authentication.
         run-on: the client
-        if: {text: [UNAUTHORIZED]}
-      - do: If you cannot upgrade, note the current policy, assign one without MFA and have the user enroll in MFA.
+        for: unauthorized
+      - check: If you cannot upgrade, note the current policy, assign one without MFA and have the user enroll in MFA.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
-        if: {text: [UNAUTHORIZED]}
-      - do: After the user has enrolled, restore the original policy.
+        for: unauthorized
+      - repair: After the user has enrolled, restore the original policy.
         command: ziti edge update identity {.identity} --auth-policy {.original|the original auth policy}
-        if: {text: [UNAUTHORIZED]}
-      - do: Check that the identity is connected to the controller.
+        for: unauthorized
+      - check: Check that the identity is connected to the controller.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-      - do: Once it is connected, retry the MFA enrollment.
+      - repair: Once it is connected, retry the MFA enrollment.
     see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed
@@ -72,23 +73,26 @@ signatures:
       - cause: MFA is required, but the identity has not enrolled.
         if: {not-text: [Mfa auth event]}
         confirmed-by: [enroll event]
+      - {id: enroll-event, if: {text: [enroll event]}}
     steps:
-      - do: Start MFA enrollment, and add the secret to an authenticator app.
+      - repair: Start MFA enrollment, and add the secret to an authenticator app.
         command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
-        if: {text: [enroll event]}
-      - do: Verify the enrollment with the app's first code.
+        for: enroll-event
+      - check: Verify the enrollment with the app's first code.
         command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
-        if: {text: [enroll event]}
-      - do: Submit a code in the desktop client or with the CLI.
+        for: enroll-event
+      - repair: Submit a code in the desktop client or with the CLI.
         command: '@tunneler submit_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
-        if: {not-text: [enroll event]}
-      - do: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
-        if: {not-text: [enroll event]}
-      - do: If the host is unattended, assign an auth policy without MFA and remove the identity's MFA enrollment.
+        for: not enroll-event
+      - repair: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
+        for: not enroll-event
+      - repair: If the host is unattended, assign an auth policy without MFA and remove the identity's MFA enrollment.
         warning: anyone who copies the identity file can then authenticate without a code.
+        risky: true # REVIEW
+        for: any
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:727 on_event() ztx[/ids/laptop.json] enrollment requested for an identity already enrolled in MFA; requesting a code instead'
@@ -130,21 +134,25 @@ signatures:
       - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.
       - cause: The identity's MFA enrollment was removed or reset on the controller.
       - cause: The controller did not respond.
-      - cause: The client was not waiting for a code.
+      - id: not-required-or
+        cause: The client was not waiting for a code.
         if: {text: [not required or completed, without an active session, without an authentication method]}
+      - {id: provided-exiting, if: {text: ['provided, exiting']}}
+      - {id: verify, if: {text: [verify, remove MFA call, recovery codes, 'provided, exiting']}}
+      - {id: verify-2, if: {text: [verify, remove MFA call, recovery codes]}}
     steps:
-      - do: Wait until the client prompts for a code, then submit one.
-        if: {text: [not required or completed, without an active session, without an authentication method]}
-      - do: Restart `ziti-prox-c` and enter a current code.
-        if: {text: ['provided, exiting']}
-      - do: Try the next code, then a recovery code.
+      - repair: Wait until the client prompts for a code, then submit one.
+        for: not-required-or
+      - repair: Restart `ziti-prox-c` and enter a current code.
+        for: provided-exiting
+      - repair: Try the next code, then a recovery code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
-        if: {not-text: [verify, remove MFA call, recovery codes, 'provided, exiting']}
-      - do: Repeat the request with the next code.
-        if: {text: [verify, remove MFA call, recovery codes]}
-      - do: If codes keep failing, correct the authenticator device's clock.
-      - do: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
+        for: not verify
+      - repair: Repeat the request with the next code.
+        for: verify-2
+      - repair: If codes keep failing, correct the authenticator device's clock.
+      - repair: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
         warning: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.
     samples:
       match:

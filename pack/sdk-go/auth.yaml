@@ -37,23 +37,23 @@ signatures:
         confirmed-by: [controller unavailable]
       - cause: The client's clock is wrong.
         check: run `timedatectl`.
+      - {id: invalid-auth, if: {text: [INVALID_AUTH, '401']}}
     steps:
-      - do: Check that the controller is reachable.
+      - check: Check that the controller is reachable.
         command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
         run-on: the affected host
-        stage: connect
-        if: {not-text: [INVALID_AUTH, '401']}
-      - do: Check that the identity exists. If it is `disabled`, find out why before you enable it.
+        for: [not invalid-auth, connect-fails]
+      - check: Check that the identity exists. If it is `disabled`, find out why before you enable it.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - do: Check the certificate's expiry date.
+      - check: Check the certificate's expiry date.
         command: jq -r .id.cert {.identity}.json | sed 's/^pem://' | openssl x509 -noout -enddate
         run-on: the affected host
-      - do: >-
+      - repair: >-
           If only this identity fails and its certificate has expired or is no longer on record, issue a new
           enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
         warning: anyone with this token can enroll as the identity, so transfer it securely.
-      - do: Enroll to a new identity file and start the client with it.
+      - repair: Enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
         run-on: the affected host
         warning: >-
@@ -83,20 +83,22 @@ signatures:
       - cause: The controller does not serve OIDC for the hostname or port that the client uses.
         check: the discovery URL returns 200 at the listener's `address` in the `web` section.
         if: {text: [404]}
-      - cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
+      - id: status-400
+        cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
         check: review the controller's `web` section.
         if: {text: [status 400]}
+      - {id: 404-2, if: {text: ['404', dial tcp, x509]}}
     steps:
-      - do: Request the OIDC discovery document, which should return 200.
+      - repair: Request the OIDC discovery document, which should return 200.
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
-      - do: If it returns 404 only for this hostname or port, point the client at the listener's `address`.
-      - do: >-
+      - repair: If it returns 404 only for this hostname or port, point the client at the listener's `address`.
+      - repair: >-
           If it returns 404, make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis`
           under `web`, and restart the controllers one at a time.
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
-      - do: >-
+      - repair: >-
           If `redirectURIs` of `edge-oidc` does not allow the logged redirect URL, add it, and restart the controllers
           one at a time.
         run-on: each controller's host
@@ -104,9 +106,9 @@ signatures:
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`. Restarting a standalone controller interrupts authentication.
-        if: {text: [status 400]}
-      - do: If it returns a server error, find the reason in the log of the controller or its proxy.
-        if: {not-text: ['404', dial tcp, x509]}
+        for: status-400
+      - check: If it returns a server error, find the reason in the log of the controller or its proxy.
+        for: not 404-2
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
       `edge-oidc` automatically only if no listener has it (openziti/ziti#4185, reported in 2.0.0 and open as of
@@ -140,11 +142,11 @@ signatures:
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [failed to refresh session for …]}
     steps:
-      - do: If the errors last more than a few minutes, check that the controller is reachable.
+      - check: If the errors last more than a few minutes, check that the controller is reachable.
         command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
         run-on: the affected host
-        stage: connect
-      - do: If the controller responds and the errors persist, restart the application.
+        for: connect-fails
+      - repair: If the controller responds and the errors persist, restart the application.
         run-on: the affected host
         warning: restarting drops the application's connections.
     see-also: openziti/sdk-golang#394 describes a failure to re-authenticate after sleep.
@@ -169,14 +171,15 @@ signatures:
     causes:
       - cause: The connection to the router closed or stalled.
         if: {not-text: [failed to unmarshal]}
-      - cause: The router sent an update that this SDK version cannot decode.
+      - id: failed-unmarshal
+        cause: The router sent an update that this SDK version cannot decode.
         if: {text: [failed to unmarshal]}
     steps:
-      - do: Rebuild the application with a Go SDK version that matches the router.
-        if: {text: [failed to unmarshal]}
-      - do: Check that the router is online.
+      - repair: Rebuild the application with a Go SDK version that matches the router.
+        for: failed-unmarshal
+      - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
-      - do: If the errors persist, start the router or restore the network path to it.
+      - repair: If the errors persist, start the router or restore the network path to it.
     samples:
       match:
         - '{"error":"channel closed","file":"github.com/openziti/sdk-golang/ziti/subscription.go:265","level":"error","msg":"subscribeOne: subscribe to [tls:er1.example.com:3022] failed","time":"2026-11-22T20:02:53.424Z"}'
@@ -199,16 +202,19 @@ signatures:
     meaning: >-
       The client retries after a few seconds or minutes, which is expected while no controller is reachable.
       With `error type *oidc.Error`, the session has ended and retries cannot succeed (openziti/sdk-golang#777).
+    causes:
+      - {id: session-lost, if: {text: [session lost]}}
+      - {id: oidc-error, if: {text: [oidc.Error]}}
     steps:
-      - do: Restart the tunneler, which has stopped polling for services.
-        if: {text: [session lost]}
-      - do: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
-        if: {text: [oidc.Error]}
-      - do: If the retries persist, start the controller or restore the network path to it.
-        if: {not-text: [oidc.Error]}
-      - do: If the controller responds and the errors persist, restart the application.
+      - repair: Restart the tunneler, which has stopped polling for services.
+        for: session-lost
+      - repair: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
+        for: oidc-error
+      - repair: If the retries persist, start the controller or restore the network path to it.
+        for: not oidc-error
+      - repair: If the controller responds and the errors persist, restart the application.
         warning: restarting drops the application's connections.
-        if: {not-text: [oidc.Error]}
+        for: not oidc-error
 
   - id: go-router-has-old-login
     title: Client could not update its API session token on an edge router
@@ -236,15 +242,16 @@ signatures:
         confirmed-by: [invalid signature]
       - cause: The client re-authenticated, so the token belongs to a different API session.
         if: {text: [API session id does not match]}
+      - {id: could-not-update, if: {text: [could not update token for router]}}
     steps:
-      - do: If the error has `invalid signature`, check the router's clock and controller connection, and fix either.
+      - check: If the error has `invalid signature`, check the router's clock and controller connection, and fix either.
         command: '@show-clock'
         run-on: the router's host
-      - do: Check the router's load and the network path to it.
+      - check: Check the router's load and the network path to it.
         command: uptime
         run-on: the router's host
-        if: {not-text: [could not update token for router]}
-      - do: If the client does not reconnect, restart the application.
+        for: not could-not-update
+      - repair: If the client does not reconnect, restart the application.
 
   - id: go-edge-router-silent
     title: Edge router latency probe timed out
@@ -268,11 +275,11 @@ signatures:
       - cause: The router is hung or overloaded.
         check: its other clients log the same error.
     steps:
-      - do: If the probes of several routers failed together, check the client's own network connection.
-      - do: If only those of one router keep failing, check its load.
+      - check: If the probes of several routers failed together, check the client's own network connection.
+      - check: If only those of one router keep failing, check its load.
         command: uptime
         run-on: the router's host
-      - do: Look for a firewall on the path that drops idle connections.
+      - check: Look for a firewall on the path that drops idle connections.
 
   - id: go-login-over
     title: Client's API session is no longer valid
@@ -292,9 +299,9 @@ signatures:
           The application uses OIDC with a Go SDK older than 1.2.0, which fails to re-authenticate after such a gap.
         check: the error repeats every few seconds.
     steps:
-      - do: If the error persists for more than a minute, restart the application.
+      - repair: If the error persists for more than a minute, restart the application.
         run-on: the affected host
-      - do: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
+      - repair: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
     see-also: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
 
   - id: go-session-not-given
@@ -326,11 +333,12 @@ signatures:
         if: {text: [INVALID_POSTURE]}
       - cause: The controller is down or unreachable.
         check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check the identity's permissions and routers for the service.
+      - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If dials fail, add the missing policy, start an allowed router or satisfy the posture check.
+      - repair: If dials fail, add the missing policy, start an allowed router or satisfy the posture check.
+        risky: true # REVIEW
 
   - id: no-edge-router-for-identity
     title: No online edge router is assigned to the identity and service
@@ -350,23 +358,25 @@ signatures:
     causes:
       - cause: The allowed routers are down or disconnected from the controller.
         check: review the Online column of `ziti edge list edge-routers`.
-        assumes: router-offline
+        if: {state: router-offline}
       - cause: The identity has no edge router policy, or the service has no service edge router policy.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         headline: 'No edge router is available to {subject}: the router policies no longer allow one'
     steps:
-      - do: Check whether the identity and the service have an online router in common.
+      - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: If an allowed router is down and was not stopped on purpose, start it.
+      - repair: If an allowed router is down and was not stopped on purpose, start it.
         command: '@start ziti-router'
         run-on: the router's host
-        assumes: router-offline
-      - do: >-
+        for: [router-offline, stopped]
+      - repair: >-
           If no router is allowed, add one to an edge router policy of the identity and to a service edge router
           policy of the service.
         warning: >-
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
+        risky: true # REVIEW
+        for: any
     samples:
       match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE"}']
       no-match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE is not handled"}']
@@ -385,7 +395,7 @@ signatures:
         check: run `ziti edge list posture-checks`.
       - cause: The application does not support posture responses.
     steps:
-      - do: List the posture checks that the service's policies require.
+      - check: List the posture checks that the service's policies require.
         command: ziti edge list posture-checks 'true limit none'; ziti edge list service-policies 'true limit none'
-      - do: Meet the requirement on the device, for example by starting the process or entering an MFA code.
+      - repair: Meet the requirement on the device, for example by starting the process or entering an MFA code.
         run-on: the user's device

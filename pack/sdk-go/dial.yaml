@@ -25,7 +25,8 @@ signatures:
     meaning: The service is not in the identity's service list, so the identity cannot dial or bind it.
     resolved-meaning: The service was not in the identity's service list, so the identity could not dial or bind it.
     causes:
-      - cause: The zrok share has ended, or its token is wrong.
+      - id: error-dialing
+        cause: The zrok share has ended, or its token is wrong.
         if: {text: ["error dialing '", 'error proxying:']}
       - cause: No Dial or Bind policy links the identity to the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -36,16 +37,17 @@ signatures:
           proxy mode, only at startup), and most applications every 5 minutes.
         check: restarting the client fixes it.
     steps:
-      - do: Start the zrok share again. For a private share, restart `zrok access` with the current token.
-        if: {text: ["error dialing '", 'error proxying:']}
-      - do: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
+      - repair: Start the zrok share again. For a private share, restart `zrok access` with the current token.
+        for: error-dialing
+      - check: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Check that a service with exactly this name exists.
+      - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{.service}"'
-      - do: If the identity should have access, create a policy, using `Bind` instead of `Dial` for hosting.
+      - repair: If the identity should have access, create a policy, using `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service}
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
-        if: {not-text: ["error dialing '", 'error proxying:']}
+        for: not error-dialing
+        risky: true # REVIEW
     see-also: >-
       This error is wrapped in `tunnel failed` or the application's own message, usually after `unable to dial
       service`.
@@ -74,14 +76,15 @@ signatures:
       - cause: The service's intercept.v1 config is missing or has a different address, port or protocol.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: 'Check that the identity has `Dial: Y` for the service.'
+      - check: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: Check that the service's intercept config covers the dialed address.
+      - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - do: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+      - repair: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
         warning: >-
           a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
           narrows it and revokes access for others. Create another policy instead.
+        risky: true # REVIEW
     see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).
@@ -101,31 +104,35 @@ signatures:
     retried: {}
     meaning: The router denied the request.
     causes:
-      - cause: The service policy was just removed.
+      - id: access-denied
+        cause: The service policy was just removed.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [access denied]}
-      - cause: The device fails a process, domain, OS version or MFA posture check.
+      - id: posture-check-failed
+        cause: The device fails a process, domain, OS version or MFA posture check.
         check: run `ziti edge list posture-checks 'id="ID"'` with an ID from the message.
         if: {text: [posture check failed]}
-      - cause: The API session expired or was revoked.
+      - id: session-invalid
+        cause: The API session expired or was revoked.
         check: a retry succeeds a few seconds later.
         if: {text: [session invalid]}
     steps:
-      - do: Retry; the client re-authenticates automatically.
-        if: {text: [session invalid]}
-      - do: Check that the identity has access to the service.
+      - repair: Retry; the client re-authenticates automatically.
+        for: session-invalid
+      - check: Check that the identity has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        if: {text: [access denied]}
-      - do: If it should have access, add it to a Dial or Bind policy for the service.
+        for: access-denied
+      - repair: If it should have access, add it to a Dial or Bind policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        if: {text: [access denied]}
-      - do: Look up the failed posture check by the ID in the message.
+        for: access-denied
+        risky: true # REVIEW
+      - check: Look up the failed posture check by the ID in the message.
         command: ziti edge list posture-checks 'id="{.id}"'
-        if: {text: [posture check failed]}
-      - do: Meet the requirement, for example by starting the process, updating the OS or entering an MFA code.
+        for: posture-check-failed
+      - repair: Meet the requirement, for example by starting the process, updating the OS or entering an MFA code.
         run-on: the user's device
-        if: {text: [posture check failed]}
+        for: posture-check-failed
     see-also: The router logs the same rejection with the `connId`.
 
   - id: go-no-edge-router
@@ -156,24 +163,23 @@ signatures:
         if: {text: [refresh errored, unable to list edge routers]}
       - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
         check: run `nc -vz ROUTER_ADDRESS PORT` with an address from `ziti edge list edge-routers -j`.
-        if: {text: [connected in time]}
-        stage: connect
+        if: {text: [connected in time], state: connect-fails}
       - cause: The client does not trust the router's certificate, or the router rejects its API session.
         check: read the preceding errors that have a `router` field.
     steps:
-      - do: Check that the identity and the service have an online edge router in common.
+      - check: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: >-
+      - repair: >-
           Start an allowed router, allow one in the edge router policies, or make its advertised address reachable
           from the client.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-      - do: Find the routers' addresses in `hostname` and `supportedProtocols`.
+      - check: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
-      - do: Test one of those addresses.
+      - check: Test one of those addresses.
         command: '@test-port {.router-address} {.port}'
         run-on: the affected host
-        stage: connect
+        for: connect-fails
     see-also: >-
       Each router's connection error, such as `dial tcp …`, is logged separately, with the router's name in the
       `router` field.
@@ -196,9 +202,9 @@ signatures:
       - cause: The listener uses a protocol that the application does not support, such as `wss`.
       - cause: The listener's `advertise` value is not a valid HOST:PORT.
     steps:
-      - do: Check that `supportedProtocols` has a valid `tls` URL for the router.
+      - check: Check that `supportedProtocols` has a valid `tls` URL for the router.
         command: ziti edge list edge-routers 'limit none' -j
-      - do: If it does not, add or correct a `tls` edge listener and restart the router.
+      - repair: If it does not, add or correct a `tls` edge listener and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: >-
@@ -226,24 +232,25 @@ signatures:
     causes:
       - cause: The router's port is firewalled or not published by its container.
         check: run `nc -vz HOST PORT`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The router advertises an address that is unreachable from the client.
         check: run `ziti edge list edge-routers -j`.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check that the logged address is reachable.
+      - check: Check that the logged address is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the affected host
-        stage: connect
-      - do: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.
+        for: connect-fails
+      - repair: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.
         run-on: the router's host
-        stage: connect
-      - do: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
+        for: connect-fails
+        risky: true # REVIEW
+      - repair: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
         run-on: the router's host
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to
           `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
-      - do: If the address is reachable, find out why the router rejected the connection.
+      - check: If the address is reachable, find out why the router rejected the connection.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
     samples:
@@ -276,12 +283,13 @@ signatures:
           The name is internal to a cluster or a container network, and the hosting side uses a different DNS server.
         check: compare the DNS server in the error with the one that knows the name.
     steps:
-      - do: Look up the hostname, from inside the container if the tunneler runs in one.
+      - check: Look up the hostname, from inside the container if the tunneler runs in one.
         command: getent hosts {host|the hostname}
         run-on: the hosting tunneler's host
-      - do: Check the address in the service's host.v1 config.
+      - check: Check the address in the service's host.v1 config.
         command: ziti edge list service configs {service} -j
-      - do: If the name is correct, give the hosting side a DNS server that knows it, or use an IP address in host.v1.
+      - repair: >-
+          If the name is correct, give the hosting side a DNS server that knows it, or use an IP address in host.v1.
     samples:
       match:
         - '{"level":"error","msg":"unable to dial service ''wiki'' (dial failed: dial tcp: lookup wiki.lan on 10.0.0.2:53: no such host)"}'
@@ -302,6 +310,6 @@ signatures:
       gets a `401` and other requests fail too, the problem is authentication. Recent SDK versions log this only at
       debug level.
     steps:
-      - do: Check whether the application works; if so, no action is needed.
+      - check: Check whether the application works; if so, no action is needed.
         run-on: the affected host
-      - do: If other requests fail too, troubleshoot their errors. Otherwise, only controller failover is affected.
+      - repair: If other requests fail too, troubleshoot their errors. Otherwise, only controller failover is affected.

@@ -35,14 +35,15 @@ signatures:
       - cause: The application had no Bind session or edge router for longer than its connect timeout.
         if: {text: [disconnected for longer]}
     steps:
-      - do: 'Check that the identity still has `Bind: Y`.'
+      - check: 'Check that the identity still has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
-      - do: If Bind permission was removed by mistake, restore it.
+      - repair: If Bind permission was removed by mistake, restore it.
         command: ziti edge create service-policy {.name|a name for the policy} Bind --identity-roles @{.identity} --service-roles '@{service}'
         warning: the identity can then receive the service's traffic immediately, so confirm first that it should.
-      - do: Check that the service has a terminator again.
+        risky: true # REVIEW
+      - check: Check that the service has a terminator again.
         command: ziti edge list service terminators '{service}'
-      - do: If it has none, restart the application.
+      - repair: If it has none, restart the application.
         run-on: the affected host
         warning: restarting drops the application's connections.
     see-also: If no other identity hosts the service, dials fail with `has no terminators`.
@@ -67,9 +68,9 @@ signatures:
       - cause: The service was deleted.
       - cause: The identity lost Bind access to the service, or its API session ended.
     steps:
-      - do: If the service should still be available, check that it exists and has a terminator.
+      - check: If the service should still be available, check that it exists and has a terminator.
         command: ziti edge list service terminators {.service}
-      - do: If it has none, restart the hosting application.
+      - repair: If it has none, restart the hosting application.
         warning: restarting drops all connections through this application.
     samples:
       match: ['{"level":"error","msg":"creating listener failed after 2ms: attempt to use closed connection: invalid session"}']
@@ -110,9 +111,9 @@ signatures:
       - cause: Bind permission was revoked, in which case a lost-access message follows.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: Wait a minute, then check that the service has a terminator.
+      - repair: Wait a minute, then check that the service has a terminator.
         command: ziti edge list service terminators {.service}
-      - do: If it has none, check the identity's Bind permission and routers, and restore what is missing.
+      - check: If it has none, check the identity's Bind permission and routers, and restore what is missing.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
     see-also: The router logs the same `connId`.
 
@@ -134,11 +135,11 @@ signatures:
     causes:
       - cause: The service or the zrok share was deleted, or the identity lost its access to it.
     steps:
-      - do: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` in 1.x).
+      - check: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` in 1.x).
         command: ziti edge list services 'name="{.service}"'
-      - do: If it was deleted, create the service or the share again, and restart the application.
+      - repair: If it was deleted, create the service or the share again, and restart the application.
         warning: restarting drops the application's connections.
-      - do: 'If it exists, check that the identity has `Bind: Y`.'
+      - check: 'If it exists, check that the identity has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
     samples:
       match:
@@ -162,12 +163,12 @@ signatures:
           the controller.
         check: look for controller errors in the preceding lines.
     steps:
-      - do: Check that the controller is reachable.
+      - check: Check that the controller is reachable.
         command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
         run-on: the affected host
-      - do: Restart the application once the controller responds.
+      - repair: Restart the application once the controller responds.
         run-on: the affected host
-      - do: If the panic recurs, bind without a terminator identity or use an enrolled identity file.
+      - repair: If the panic recurs, bind without a terminator identity or use an enrolled identity file.
 
   - id: go-host-name-unsigned
     title: Application could not sign its terminator identity
@@ -183,7 +184,7 @@ signatures:
       - cause: The key is neither RSA nor ECDSA, or is stored in a hardware module.
         check: look at `key` in the identity file.
     steps:
-      - do: If the router rejects the bind, use an identity with a file-based RSA or ECDSA key.
+      - repair: If the router rejects the bind, use an identity with a file-based RSA or ECDSA key.
 
   - id: go-host-refused-dial
     title: Hosting application rejected an incoming dial
@@ -211,19 +212,19 @@ signatures:
     causes:
       - cause: The controller still has a stale terminator.
         check: run `ziti edge list service terminators SERVICE`.
-      - cause: The backend server did not accept the connection.
+      - id: failed-establish-connection
+        cause: The backend server did not accept the connection.
         check: look for `dial failed` nearby.
         if: {text: [Failed to establish connection]}
     steps:
-      - do: Start the backend server, or make the address in the error reachable from the hosting application.
-        assumes: server-down
-        if: {text: [Failed to establish connection]}
-      - do: If the errors persist, list the service's terminators.
+      - repair: Start the backend server, or make the address in the error reachable from the hosting application.
+        for: [failed-establish-connection, server-down]
+      - check: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}
-      - do: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
+      - repair: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
         run-on: the affected host
         warning: restarting drops the application's connections.
-        if: {not-text: [Failed to establish connection]}
+        for: not failed-establish-connection
 
   - id: go-not-end-to-end-encrypted
     title: Connection is not end-to-end encrypted
@@ -244,15 +245,17 @@ signatures:
         if: {not-text: [unable to setup encryption]}
       - cause: The dial came from a router's `proxy` or `transport` listener, which sends no key.
         if: {not-text: [end-to-end-encrypted, unable to setup encryption]}
-      - cause: The application could not generate a key.
+      - id: unable-setup-encryption
+        cause: The application could not generate a key.
         if: {text: [unable to setup encryption]}
+      - {id: end-end-encrypted, if: {text: [end-to-end-encrypted]}}
     steps:
-      - do: Check whether the service still requires encryption.
+      - check: Check whether the service still requires encryption.
         command: ziti edge list services 'name="{.service}"'
-      - do: If encryption was turned off on purpose, or no key could be generated, restart the application.
+      - repair: If encryption was turned off on purpose, or no key could be generated, restart the application.
         warning: restarting drops the application's connections.
-      - do: If clients connect through a router's listener, have them use a tunneler or an SDK instead.
-        if: {not-text: [end-to-end-encrypted, unable to setup encryption]}
+      - repair: If clients connect through a router's listener, have them use a tunneler or an SDK instead.
+        for: not unable-setup-encryption or end-end-encrypted
     see-also: >-
       While a service requires encryption, the controller rejects an SDK's or tunneler's dial if either side sends no
       key, with `encryption required on service`.
@@ -282,8 +285,8 @@ signatures:
       - cause: The peer closed the connection during setup.
         confirmed-by: [EOF, closed]
     steps:
-      - do: Retry the connection.
-      - do: >-
+      - repair: Retry the connection.
+      - check: >-
           If one service keeps failing, compare the client, hosting application and router versions, and search for a
           known bug.
         command: ziti version

@@ -14,21 +14,24 @@ signatures:
       - 'unable to enroll after fetching server certs: %s' # sdk-golang/ziti/enroll/enroll.go
     meaning: The enrollment request failed with the logged error.
     causes:
-      - cause: The enrollment token has expired or was already used.
+      - id: enrollment-expired
+        cause: The enrollment token has expired or was already used.
         check: run `ziti edge list enrollments`.
         if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
     steps:
-      - do: >-
+      - repair: >-
           If the token has expired, delete its enrollment, which blocks a new one. `ziti edge list enrollments` has the
           ID.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: this invalidates its token, so confirm that the enrollment belongs to this identity.
-        if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
-      - do: If the token has expired or was used, issue a new one. Replace `ott` if its method was `ottca` or `updb`.
+        for: enrollment-expired
+        risky: true # REVIEW
+      - repair: >-
+          If the token has expired or was used, issue a new one. Replace `ott` if its method was `ottca` or `updb`.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        if: {text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
-      - do: Fix the error in the message, and enroll again.
-        if: {not-text: [ENROLLMENT_EXPIRED, INVALID_ENROLLMENT_TOKEN]}
+        for: enrollment-expired
+      - repair: Fix the error in the message, and enroll again.
+        for: not enrollment-expired
 
   - id: go-enrolment-file-unusable
     title: Enrollment token or key cannot be used
@@ -41,22 +44,25 @@ signatures:
       - 'specified key is a directory (%s)' # sdk-golang/ziti/enroll/enroll.go
     meaning: Enrollment stopped before the token was used.
     causes:
-      - cause: The client does not support this enrollment method and may be older than the controller.
+      - id: not-supported
+        cause: The client does not support this enrollment method and may be older than the controller.
         check: run `ziti version`.
         if: {text: [is not supported]}
-      - cause: The controller's `edge.api.address` is invalid.
+      - id: not-valid-url
+        cause: The controller's `edge.api.address` is invalid.
         if: {text: [is not a valid url]}
+      - {id: directory, if: {text: [is a directory]}}
     steps:
-      - do: Upgrade the client, or enroll with a one-time token.
-        if: {text: [is not supported]}
-      - do: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
-        if: {text: [is not a valid url]}
+      - prevent: Upgrade the client, or enroll with a one-time token.
+        for: not-supported
+      - repair: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
         warning: >-
           the controller may not start unless the name is in its SANs. Restarting a standalone controller interrupts
           authentication and new dials.
-      - do: Give the path of the key file, not of its directory.
-        if: {text: [is a directory]}
-      - do: Decode the token to check its issuer and enrollment method.
+        for: not-valid-url
+      - repair: Give the path of the key file, not of its directory.
+        for: directory
+      - check: Decode the token to check its issuer and enrollment method.
         command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
         run-on: the host that has the file
 
@@ -72,13 +78,15 @@ signatures:
     meaning: >-
       The configured path does not contain a valid, enrolled identity file. The SDK also reports an unreadable file as
       `not found`.
+    causes:
+      - {id: could-not-parse, if: {text: [could not parse ZtAPI]}}
     steps:
-      - do: Check that the file exists and that the application's user can read it.
+      - check: Check that the file exists and that the application's user can read it.
         command: ls -l {.path|the path in the message}
         run-on: the application's host
-      - do: Correct the path or the permissions, or enroll the identity to that path.
-      - do: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
-        if: {text: [could not parse ZtAPI]}
+      - repair: Correct the path or the permissions, or enroll the identity to that path.
+      - repair: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
+        for: could-not-parse
 
   - id: go-login-failed
     title: Application could not establish an API session
@@ -98,10 +106,10 @@ signatures:
     retried: {once: true}
     meaning: The controller rejected the identity or was unreachable.
     steps:
-      - do: If the message gives no reason, read the controller's log at that time.
+      - check: If the message gives no reason, read the controller's log at that time.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-      - do: Restore the connection to the controller or the identity's credentials, as the error indicates.
+      - repair: Restore the connection to the controller or the identity's credentials, as the error indicates.
 
   - id: go-no-credentials
     title: Go SDK client has no credentials to authenticate with
@@ -113,7 +121,8 @@ signatures:
       - 'auth method %s cannot be used for authentication' # sdk-golang/edge-apis/clients_shared.go
     meaning: The application was given no certificate, password or JWT, so it did not try to authenticate.
     steps:
-      - do: Give the application an enrolled identity file, or have it supply a password or JWT before it authenticates.
+      - repair: >-
+          Give the application an enrolled identity file, or have it supply a password or JWT before it authenticates.
     samples:
       match:
         - '{"error":"auth method empty cannot be used for authentication, please provide alternate credentials","file":"github.com/openziti/sdk-golang/ziti/ziti.go:1221","level":"error","msg":"failed to authenticate","time":"2026-11-22T20:02:53.424Z"}'
@@ -136,13 +145,14 @@ signatures:
       - cause: The application runs unattended, with no user to enter a code.
       - cause: The application has no MFA handler (`AddMfaTotpCodeListener`).
       - cause: The code was wrong.
-      - cause: The request to the controller failed.
+      - id: unexpected-response-code
+        cause: The request to the controller failed.
         if: {text: [unexpected response code, enrollment start failed, enrollment verification failed]}
     steps:
-      - do: Fix the controller or connection error in the message, then authenticate again.
-        if: {text: [unexpected response code, enrollment start failed, enrollment verification failed]}
-      - do: If a user runs the application, authenticate again and enter a current code.
-      - do: If the application runs unattended, give it an identity whose auth policy does not require MFA.
+      - repair: Fix the controller or connection error in the message, then authenticate again.
+        for: unexpected-response-code
+      - repair: If a user runs the application, authenticate again and enter a current code.
+      - repair: If the application runs unattended, give it an identity whose auth policy does not require MFA.
         command: ziti edge list auth-policies
 
   - id: go-posture-sending-stopped
@@ -159,10 +169,10 @@ signatures:
     causes:
       - cause: The SDK has a bug.
     steps:
-      - do: Restart the application.
+      - repair: Restart the application.
         run-on: the affected host
         warning: restarting drops the application's connections.
-      - do: If the error recurs, report it with this message at https://github.com/openziti/sdk-golang/issues.
+      - prevent: If the error recurs, report it with this message at https://github.com/openziti/sdk-golang/issues.
     see-also: Later dials fail with `posture check failed` or `access denied`.
 
   - id: go-posture-not-sent
@@ -185,15 +195,16 @@ signatures:
     causes:
       - cause: The controller or router was temporarily unreachable.
         check: look for connection errors nearby.
-      - cause: The MFA code was wrong, expired or never entered.
+      - id: totp-token
+        cause: The MFA code was wrong, expired or never entered.
         check: look at the application's MFA prompt.
         if: {text: [totp token]}
     steps:
-      - do: Enter a new MFA code in the application.
+      - repair: Enter a new MFA code in the application.
         run-on: the user's device
-        if: {text: [totp token]}
-      - do: If the errors persist, restore the client's connection to the controller or router in the message.
-        if: {not-text: [totp token]}
+        for: totp-token
+      - repair: If the errors persist, restore the client's connection to the controller or router in the message.
+        for: not totp-token
 
   - id: go-posture-process-unreadable
     title: Process posture check cannot inspect the executable
@@ -212,19 +223,21 @@ signatures:
         check: run `ls -l FILE`.
       - cause: On Windows, the executable's signature could not be parsed.
         if: {text: [could not read process signatures]}
-      - cause: The client cannot see any processes because it runs in a container or /proc is hidden.
+      - id: total-processes-found
+        cause: The client cannot see any processes because it runs in a container or /proc is hidden.
         check: run `ps aux` as the same user.
         if: {text: [total processes found was zero]}
     steps:
-      - do: Check that the client's user can read the executable.
+      - check: Check that the client's user can read the executable.
         command: ls -l {.file}
         run-on: the affected host
-      - do: Run the client where it can see the host's processes.
+      - check: Run the client where it can see the host's processes.
         run-on: the affected host
-        if: {text: [total processes found was zero]}
-      - do: Grant read access, or remove the hash and signer requirements from the posture check.
+        for: total-processes-found
+      - repair: Grant read access, or remove the hash and signer requirements from the posture check.
         run-on: the affected host
         warning: without a hash or signer, any executable at that path passes the check.
+        risky: true # REVIEW
 
   - id: go-mfa-nobody-asked
     title: Application cannot prompt for an MFA code
@@ -245,13 +258,13 @@ signatures:
       - cause: The application's identity has an auth policy that requires MFA.
         check: run `ziti edge list auth-policies`.
     steps:
-      - do: Check the identity's auth policy.
+      - check: Check the identity's auth policy.
         command: ziti edge list identities 'name="{.identity}"'
-      - do: Create a separate identity for the application, with a certificate-only auth policy.
+      - repair: Create a separate identity for the application, with a certificate-only auth policy.
         command: ziti edge create identity {.name|a name for the identity} --auth-policy {.policy} -o {.name|a name for the identity}.jwt
         warning: do not remove MFA from the policy that people use; all of them could then authenticate without it.
-      - do: Give the new identity the role attributes that the application needs, and enroll it with that token.
-      - do: If the application is interactive, add an MFA prompt to it.
+      - repair: Give the new identity the role attributes that the application needs, and enroll it with that token.
+      - repair: If the application is interactive, add an MFA prompt to it.
 
   - id: go-posture-event-listener-failed
     title: Client cannot detect wake or unlock events
@@ -285,11 +298,11 @@ signatures:
       - cause: The config named in the message has a value of the wrong type.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Inspect the config named in the message.
+      - check: Inspect the config named in the message.
         command: ziti edge list service configs {.service} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the file and apply it; clients pick up the change automatically.
+      - repair: Correct the file and apply it; clients pick up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
@@ -314,28 +327,30 @@ signatures:
         check: run `ls -l FILE` as the application's user.
       - cause: The file is empty or truncated, or the directory contains an unrelated JSON file.
         check: '`head -c 200 FILE` should start with `{` and show `ztAPI` and `id`.'
-      - cause: The identity directory does not exist or cannot be listed.
+      - id: failed-scan-directory
+        cause: The identity directory does not exist or cannot be listed.
         if: {text: [failed to scan directory]}
     steps:
-      - do: Set `--identity-dir` to a directory that the tunneler's user can list, and start the tunneler.
-        if: {text: [failed to scan directory]}
-      - do: Check that the application's user can read the file and any key file that it references.
+      - repair: Set `--identity-dir` to a directory that the tunneler's user can list, and start the tunneler.
+        for: failed-scan-directory
+      - check: Check that the application's user can read the file and any key file that it references.
         command: ls -l {.file|the identity file}
         run-on: the affected host
-      - do: Check that the file starts with `{` and contains `ztAPI` and `id`.
+      - check: Check that the file starts with `{` and contains `ztAPI` and `id`.
         command: head -c 200 {.file|the identity file}
         run-on: the affected host
         warning: do not share the output; it may contain a private key.
-      - do: If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
+      - repair: >-
+          If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
         command: sudo mv {.file|the identity file} {.other-folder|another directory}/
         run-on: the affected host
         warning: do not delete the file; it may hold the only copy of the private key.
-      - do: Restore the file from a backup.
+      - repair: Restore the file from a backup.
         run-on: the affected host
-      - do: If there is no backup, issue a new enrollment token.
+      - repair: If there is no backup, issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
         warning: anyone with this token can enroll as the identity, so transfer it securely.
-      - do: Enroll to a new identity file and start the application with it.
+      - repair: Enroll to a new identity file and start the application with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
         run-on: the affected host
     see-also: '`ziti tunnel` names each file in a preceding `loading identity:` message.'
@@ -356,28 +371,29 @@ signatures:
     capture: [url, error]
     meaning: The client could not parse the token's controller URL or get the CA bundle from it, so enrollment may fail.
     causes:
-      - cause: The controller is unreachable, or a proxy or another server responded instead.
+      - id: certificates
+        cause: The controller is unreachable, or a proxy or another server responded instead.
         check: run `curl -k https://CONTROLLER/.well-known/est/cacerts`.
         if: {text: [certificates]}
       - cause: The token's issuer is not a valid URL, because the controller's `edge.api.address` is invalid.
         if: {not-text: [certificates]}
     steps:
-      - do: Check that the controller's address returns the CA bundle as base64 text.
+      - check: Check that the controller's address returns the CA bundle as base64 text.
         command: '@curl -k https://{.controller|the controller hostname and port}/.well-known/est/cacerts'
         run-on: the affected host
-        if: {text: [certificates]}
-      - do: If it does not, start the controller or route that address directly to it.
-        if: {text: [certificates]}
-      - do: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
+        for: certificates
+      - repair: If it does not, start the controller or route that address directly to it.
+        for: certificates
+      - repair: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
         warning: >-
           the controller may not start unless the name is in its SANs. Restarting a standalone controller interrupts
           authentication and new dials.
-        if: {not-text: [certificates]}
-      - do: Enroll again.
+        for: not certificates
+      - repair: Enroll again.
         command: ziti edge enroll --jwt {.file|the token file without .jwt}.jwt --out {.identity}.json
         run-on: the affected host
         warning: use a new output file name; an existing identity file and its private key would be overwritten.
-        always: true
+        for: any
 
   - id: go-enrollment-notice
     title: Go SDK continued an enrollment after a minor problem
@@ -412,9 +428,9 @@ signatures:
     causes:
       - cause: The application emits its own events under SDK event names.
     steps:
-      - do: Restart the application.
+      - repair: Restart the application.
         run-on: the affected host
-      - do: Report this message to the application's developers.
+      - prevent: Report this message to the application's developers.
 
   - id: go-router-connection-noise
     title: Routine Go SDK connection or session event

@@ -24,11 +24,11 @@ signatures:
       - cause: The certificate, token or password is invalid or expired, or the auth policy does not allow it.
         check: the controller's log gives the reason.
     steps:
-      - do: Find the reason in the controller's log at the time of the failure.
+      - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
-      - do: Check that the identity exists and is enabled.
+        for: peer-error-unknown
+      - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
     samples:
       match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
@@ -53,10 +53,10 @@ signatures:
       - cause: The identity is not allowed to make this request.
         check: the error recurs immediately after it re-authenticates.
     steps:
-      - do: If the error persists, find the rejected request in the controller's log.
+      - check: If the error persists, find the rejected request in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        finds: peer-reason
+        for: peer-error-unknown
     samples:
       match:
         - '{"level":"error","msg":"sync: [GET /controllers][401] listControllersUnauthorized","time":"2026-04-02T08:00:00.000Z"}'

@@ -1,5 +1,5 @@
-# Patterns from which zlog infers how far a request got and on which platform it ran. They decide the `stage` and
-# `if: {platform: …}` conditions of causes and steps. Others say which lines are routine.
+# Patterns from which zlog infers how far a request got and on which platform it ran. They decide the causes such as
+# `connect-fails`, and `if: {platform: …}`. Others say which lines are routine, and which steps are risky.
 version: 1
 
 clues:
@@ -32,6 +32,10 @@ clues:
     terminators: '(?i)\bterminator (?:\w+ )?(?:succeeded|established|created)|[Tt]erminator\S* updated state$'
     goroutines: ' (?:started|exited|exiting)$'
     systemd: '^ (?:Starting|Started|Stopping|Stopped) .*(?:\.service|Ziti)|\.service: (?:Deactivated successfully|Succeeded|Consumed |Scheduled restart job)'
+  risks: # a step of the pack that matches one needs `risky: true`
+    grants-privileges: '(?i)\b(?:add|give|grant|set)\b[^.]*(?:CAP_|capabilit|NET_ADMIN)|\b(?:run|start)\b[^.,]* as (?:root|an? administrator)|--privileged|\bsetcap\b|\bchmod\b'
+    widens-access: '(?i)ziti edge (?:create|update) [\w-]*polic|\b(?:create|add|assign|widen)\b[^.,]*(?:\bpolicy\b|\ballowed[APS])|(?:^|[.,] |\b(?:and|or) )(?:open|allow) [^.,`]*(?:port|firewall|connections)|(?:^|[.,] )grant\b|disabled=false'
+    deletes-something: '(?i)ziti \w+ (?:delete|re-enroll)|\brm -|\bprune\b|--vacuum|(?:^|[.,] |\b(?:and|or|then) )(?:delete|re-enroll|forget|wipe|revoke)\b|recipe-(?:rejoin|fresh-data|recover|enrol-router)'
   platforms:
     linux: '/var/lib/|/opt/openziti/|/etc/(?:systemd|resolv\.conf)|systemd(?:\[\d+\]|-resolved)|/dev/net/tun|\biptables\b|\.so\.\d'
     windows: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\b(?:connectex|wsarecv|wsasend): |(?i:wintun)|ZitiDesktopEdge|ZitiUpdateService'

@@ -27,35 +27,35 @@ reasons:
     causes:
       - cause: The identity or CA bundle predates a CA change.
         check: compare `openssl s_client -connect HOST:PORT -showcerts` with the identity's `ca`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The server does not send its intermediate certificate.
         check: '`openssl s_client -showcerts` shows only one certificate.'
-        stage: tls
+        if: {state: tls-fails}
       - cause: A proxy or antivirus product is intercepting TLS.
         check: the certificate's issuer is a corporate CA or security product.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The address points to a different server, such as a public website.
         check: look at the certificate's subject.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Inspect the certificate chain served at this address.
+      - check: Inspect the certificate chain served at this address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
         run-on: '{.at|the affected host}'
-        stage: tls
-      - do: If the wrong server responds, correct the address or exempt it from TLS inspection.
-        stage: tls
-      - do: >-
+        for: tls-fails
+      - repair: If the wrong server responds, correct the address or exempt it from TLS inspection.
+        for: tls-fails
+      - repair: >-
           If only the leaf certificate is sent, append the intermediate to the certificate file and restart the
           server.
         run-on: the server
         warning: back up the file first. Restarting drops the server's connections.
-        stage: tls
-      - do: If the CA has changed, append the new CA certificate to the identity's `ca` file.
+        for: tls-fails
+      - repair: If the CA has changed, append the new CA certificate to the identity's `ca` file.
         run-on: '{.at|the affected host}'
         warning: >-
           copy the CA from the server's own files, not from the openssl output, which an attacker could have supplied.
           Do not remove the old CA yet.
-        stage: tls
+        for: tls-fails
 
   - id: certificate-expired
     summary: peer's certificate has expired
@@ -70,32 +70,32 @@ reasons:
     causes:
       - cause: The certificate was not renewed.
         check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: >-
           The certificate was renewed, but the process has not reloaded it. Before 2.0.0, a controller never reloads a
           web listener's own identity.
         check: the file is newer than the process's start time.
-        stage: tls
+        if: {state: tls-fails}
       - cause: An intermediate or root CA has expired.
         check: review the dates of the whole chain with `-showcerts`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The local clock is ahead.
         check: compare `current time` in the error with the real time.
     steps:
-      - do: Compare the certificate file's expiry date with the one in the error.
+      - check: Compare the certificate file's expiry date with the one in the error.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
         run-on: "{.peer|the peer's host}"
-        stage: tls
-      - do: If the file has expired, renew it with the same CA.
+        for: tls-fails
+      - repair: If the file has expired, renew it with the same CA.
         run-on: "{.peer|the peer's host}"
         warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
-        stage: tls
-      - do: Restart the process to load the renewed certificate.
+        for: tls-fails
+      - repair: Restart the process to load the renewed certificate.
         command: '@restart {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
-        stage: tls
-      - do: If `current time` in the error is wrong, correct the local clock instead.
+        for: tls-fails
+      - repair: If `current time` in the error is wrong, correct the local clock instead.
         command: '@show-clock'
         run-on: '{.at|the affected host}'
 
@@ -114,14 +114,14 @@ reasons:
       - cause: The issuer's clock was ahead when it signed the certificate.
         check: the start date in the error really is in the future.
     steps:
-      - do: Check the local clock.
+      - check: Check the local clock.
         command: '@show-clock'
         run-on: '{.at|the affected host}'
-      - do: If it is behind, enable NTP time synchronization.
+      - repair: If it is behind, enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
         run-on: '{.at|the affected host}'
         warning: a large clock change can expire API sessions on that host.
-      - do: If it is correct, wait for the start date, or fix the issuer's clock and reissue the certificate.
+      - repair: If it is correct, wait for the start date, or fix the issuer's clock and reissue the certificate.
 
   - id: certificate-not-verified
     summary: certificate verification failed
@@ -132,20 +132,20 @@ reasons:
     causes:
       - cause: The certificate has expired.
         check: compare its dates with the clock of this node.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The certificate is from a CA that this node does not trust, such as that of a proxy.
         check: look at its issuer.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The hostname is not in the certificate's SANs.
         check: compare the SANs with the advertised address.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Check the dates, issuer and SANs of the peer's certificate.
+      - check: Check the dates, issuer and SANs of the peer's certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
-        stage: tls
-      - do: Renew or reissue the certificate. If a proxy issued it, exempt the address from TLS inspection.
-        stage: tls
+        for: tls-fails
+      - repair: Renew or reissue the certificate. If a proxy issued it, exempt the address from TLS inspection.
+        for: tls-fails
 
   - id: certificate-withdrawn
     summary: peer's certificate was revoked
@@ -161,9 +161,9 @@ reasons:
     causes:
       - cause: The certificate was replaced, or its key was lost or compromised.
     steps:
-      - do: Ask the CA's administrator why the certificate was revoked.
+      - repair: Ask the CA's administrator why the certificate was revoked.
         warning: do not bypass the revocation check; an attacker may have the key.
-      - do: Issue the peer a new certificate with a new key.
+      - repair: Issue the peer a new certificate with a new key.
         run-on: "{.peer|the peer's host}"
 
   - id: name-mismatch
@@ -186,29 +186,30 @@ reasons:
     causes:
       - cause: The client dials the server by an IP address or alias.
         check: compare the names in the error.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The advertised address changed after the certificate was issued.
         check: review the server's configuration.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The address points to a different server or a proxy.
         check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: List the certificate's SANs.
+      - check: List the certificate's SANs.
         command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
-        stage: tls
-      - do: If one of them resolves to this server, configure the client to dial that name.
+        for: tls-fails
+      - repair: If one of them resolves to this server, configure the client to dial that name.
         run-on: '{.at|the affected host}'
-        stage: tls
-      - do: >-
+        for: tls-fails
+      - repair: >-
           If none does, reissue the server's certificate with the dialed name. For a controller, see
           `zlog rules show recipe-controller-certificate`. For a router, add the name to `edge.csr.sans` and re-enroll.
         run-on: the server
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting
           drops the server's connections.
-        stage: tls
+        for: tls-fails
+        risky: true # REVIEW
 
   - id: own-certificate-lacks-address
     summary: configured address is not in its own certificate's SANs
@@ -222,16 +223,18 @@ reasons:
       - cause: The configured address changed after the certificate was issued.
       - cause: The address is mistyped in the configuration.
     steps:
-      - do: List the SANs of the certificate in `identity.server_cert`.
+      - check: List the SANs of the certificate in `identity.server_cert`.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
         run-on: '{.at|the affected host}'
-      - do: If the configured address is wrong, correct it and start the process.
+      - repair: If the configured address is wrong, correct it and start the process.
         run-on: '{.at|the affected host}'
-      - do: >-
+      - repair: >-
           If the address is correct, reissue the certificate to include it. For a controller, see
           `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
         run-on: '{.at|the affected host}'
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
+        risky: true # REVIEW
+        for: any
 
   - id: certificate-wrong-purpose
     summary: certificate has an incompatible key usage or constraint
@@ -250,24 +253,24 @@ reasons:
     causes:
       - cause: A client certificate is being used as a server certificate, or the reverse.
         check: run `openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in FILE`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The certificate was signed by one that is not a CA.
         check: the issuer's certificate shows `CA:FALSE`.
-        stage: tls
         confirmed-by: [not authorized to sign other certificates, invalid CA certificate]
+        if: {state: tls-fails}
       - cause: The chain has more intermediates than the CA's path length allows.
         check: look at `pathlen` in the CA certificates.
-        stage: tls
         confirmed-by: [path length constraint]
+        if: {state: tls-fails}
     steps:
-      - do: Check the key usage and constraints of the peer's certificate.
+      - check: Check the key usage and constraints of the peer's certificate.
         command: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}
         run-on: "{.peer|the peer's host}"
-        stage: tls
-      - do: If the peer is configured with the wrong file, correct the path and restart it.
+        for: tls-fails
+      - repair: If the peer is configured with the wrong file, correct the path and restart it.
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
-      - do: If the file is the intended one, reissue the certificate with the correct usage.
+      - repair: If the file is the intended one, reissue the certificate with the correct usage.
         warning: back up the old certificate and key before replacing them.
 
   - id: certificate-too-weak
@@ -285,16 +288,16 @@ reasons:
     causes:
       - cause: The certificate or its CA was issued with outdated settings.
         check: read `Signature Algorithm` and `Public-Key` in `openssl x509 -noout -text -in FILE`.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Find the weak certificate in the chain.
+      - check: Find the weak certificate in the chain.
         command: openssl x509 -noout -text -in {.file|the certificate file}
-        stage: tls
-      - do: Reissue it with SHA-256 and either an EC key or an RSA key of at least 2048 bits.
+        for: tls-fails
+      - repair: Reissue it with SHA-256 and either an EC key or an RSA key of at least 2048 bits.
         warning: >-
           replacing a CA means reissuing everything that it signed. Distribute the new CA everywhere before removing
           the old one, or peers will be locked out.
-        stage: tls
+        for: tls-fails
 
   - id: our-certificate-refused
     summary: peer rejected its certificate
@@ -313,22 +316,22 @@ reasons:
     causes:
       - cause: This node is the server, and a browser, scanner or client does not trust it.
         check: identify the remote address; a client logs `unknown authority`, an expiry or a hostname mismatch.
-        stage: tls
+        if: {state: tls-fails}
       - cause: This node was enrolled in a different network or before a CA change.
         check: run `openssl x509 -noout -issuer` on this node's certificate.
-        stage: tls
+        if: {state: tls-fails}
       - cause: This node's certificate has expired.
         check: run `openssl x509 -noout -enddate` on it.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
-      - do: If the peer is one of yours, find the reason in its log.
+      - check: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
+      - check: If the peer is one of yours, find the reason in its log.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-      - do: Check the issuer and dates of this node's certificate.
+      - check: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
         run-on: '{.at|the affected host}'
-        stage: tls
+        for: tls-fails
 
   - id: our-certificate-expired
     summary: peer rejected its certificate as expired or revoked
@@ -343,32 +346,38 @@ reasons:
     causes:
       - cause: The certificate was not renewed in time, for example because the node was offline.
         check: run `openssl x509 -noout -dates` on this node's certificate.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The peer's clock is ahead.
         check: run `timedatectl` on the peer.
         if: {not-text: [revoked]}
+      - {id: revoked, if: {text: [revoked]}}
     steps:
-      - do: Check the expiry date of this node's certificate.
+      - check: Check the expiry date of this node's certificate.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
         run-on: '{.at|the affected host}'
-        stage: tls
-      - do: If it is still valid, check the peer's clock.
+        for: tls-fails
+      - check: If it is still valid, check the peer's clock.
         command: '@show-clock'
         run-on: "{.peer|the peer's host}"
-        if: {not-text: [revoked]}
-      - do: Find out who revoked the certificate and why.
+        for: not revoked
+      - investigate: Find out who revoked the certificate and why.
         warning: do not re-enroll until you know the reason; the device may have been stolen.
-        if: {text: [revoked]}
-      - do: If the controller's certificate has expired, renew it.
+        for: revoked
+      - repair: If the controller's certificate has expired, renew it.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
-        if: {program: controller, not-text: [revoked]}
-      - do: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
+        if: {program: controller}
+        for: not revoked
+      - repair: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {program: router}
-      - do: If the client's certificate has expired, re-enroll its identity.
+        risky: true # REVIEW
+        for: any
+      - repair: If the client's certificate has expired, re-enroll its identity.
         if: {program: client}
+        risky: true # REVIEW
+        for: any
 
   - id: client-certificate-missing
     summary: client did not provide a certificate
@@ -384,16 +393,16 @@ reasons:
         check: look at the remote address.
       - cause: A load balancer or proxy is terminating TLS.
         check: the remote address belongs to that device.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The client's identity has no certificate.
         check: inspect its identity file.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Check the remote address; scanners and health checks can be ignored.
-      - do: If it is a load balancer or proxy, switch it to TCP mode or TLS passthrough.
+      - check: Check the remote address; scanners and health checks can be ignored.
+      - repair: If it is a load balancer or proxy, switch it to TCP mode or TLS passthrough.
         run-on: that device
         warning: this change drops every connection through that device.
-      - do: Point health checks at a dedicated health check port.
+      - repair: Point health checks at a dedicated health check port.
 
   - id: certificate-refused-by-macos
     summary: macOS rejected the server's certificate
@@ -408,22 +417,22 @@ reasons:
     causes:
       - cause: The certificate was created manually or with an outdated tool.
         check: run `openssl x509 -noout -text -in FILE`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The Mac does not trust the issuing CA.
-        stage: tls
         confirmed-by: [certificate is not trusted]
+        if: {state: tls-fails}
+      - {id: certificate-not-trusted, if: {text: [certificate is not trusted]}}
     steps:
-      - do: Check the certificate's validity period, SANs and extended key usage.
+      - check: Check the certificate's validity period, SANs and extended key usage.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage
         run-on: the Mac
-        stage: tls
-      - do: >-
+        for: tls-fails
+      - repair: >-
           Reissue the server's certificate with a validity of at most 825 days, its existing SANs plus the hostname,
           and `serverAuth` usage.
         run-on: the controller's host
-        stage: tls
-        if: {not-text: [certificate is not trusted]}
-      - do: If the issuer is your network's CA, give the client that CA certificate, copied from the controller's files.
+        for: [not certificate-not-trusted, tls-fails]
+      - repair: >-
+          If the issuer is your network's CA, give the client that CA certificate, copied from the controller's files.
         run-on: the Mac
-        stage: tls
-        if: {text: [certificate is not trusted]}
+        for: [certificate-not-trusted, tls-fails]

@@ -16,10 +16,10 @@ reasons:
       - cause: A command such as `ziti controller edge init` or `ziti ops db` was run while the controller was up.
         check: run `sudo fuser -v DATABASE`.
     steps:
-      - do: Find the process that holds the database open.
+      - check: Find the process that holds the database open.
         command: sudo fuser -v {.database|the database file}
         run-on: the controller's host
-      - do: Stop the duplicate controller or the command.
+      - repair: Stop the duplicate controller or the command.
         run-on: the controller's host
         warning: >-
           stopping the live controller causes an outage. Identify the service's PID first.
@@ -41,34 +41,36 @@ reasons:
         check: run `ls -l DATABASE` and read the kernel log.
       - cause: The configuration points to the wrong file.
         check: compare the logged path with `db` in the configuration.
+      - {id: stage, if: {text: ['.stage]', error bootstrapping raft, agent error performing]}}
     steps:
-      - do: Check the path, free disk space and kernel I/O errors.
+      - investigate: Check the path, free disk space and kernel I/O errors.
         command: sudo ls -l {.database|the database file}; df -h {.database|the database file}; sudo dmesg | tail -50
         run-on: the controller's host
-      - do: Stop the controller to end the restart loop.
+      - repair: Stop the controller to end the restart loop.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete or replace anything in the data directory yet; it may be the only copy.
         impact: stop
-        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
-      - do: Back up the entire data directory.
+        for: not stage
+      - repair: Back up the entire data directory.
         command: sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
         run-on: the controller's host
         warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
-        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
-      - do: If the path is correct and the controller is standalone, restore the latest snapshot and start it.
+        for: not stage
+      - repair: If the path is correct and the controller is standalone, restore the latest snapshot and start it.
         command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the directory of the database} {.database|the database file} && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
           have newer data.
-        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
-      - do: If the file is a cluster member's ctrl-ha.db, reset that member and rejoin it.
+        for: not stage
+      - repair: If the file is a cluster member's ctrl-ha.db, reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: >-
           any change that exists only on that member will be lost. Do not reset it unless the remaining members have a
           leader.
-        if: {not-text: ['.stage]', error bootstrapping raft, agent error performing]}
+        for: [not stage, any]
+        risky: true # REVIEW
 
   - id: database-closed
     summary: database not open
@@ -80,7 +82,7 @@ reasons:
     causes:
       - cause: The controller is shutting down or restoring a snapshot.
     steps:
-      - do: Read the surrounding log lines to find out why the database was closed.
+      - investigate: Read the surrounding log lines to find out why the database was closed.
 
   - id: openssl-library-name-only
     summary: unspecified OpenSSL error
@@ -96,11 +98,11 @@ reasons:
           connection.
         check: run `openssl s_client -connect HOST:PORT -CAfile CA`.
     steps:
-      - do: Look for a more specific error in the preceding line.
-      - do: If there is none, test the handshake and read the verification result at the end of the output.
+      - investigate: Look for a more specific error in the preceding line.
+      - check: If there is none, test the handshake and read the verification result at the end of the output.
         command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
         run-on: '{.at|the affected host}'
-        stage: tls
+        for: tls-fails
 
   - id: no-leader
     summary: cluster has no leader
@@ -117,10 +119,10 @@ reasons:
       - cause: A leader election was in progress.
         check: the errors stop within seconds.
     steps:
-      - do: Find the disconnected controllers.
+      - check: Find the disconnected controllers.
         command: '@cluster list'
         run-on: a controller's host
-      - do: Start them, or restore the network between them.
+      - repair: Start them, or restore the network between them.
         command: '@start ziti-controller'
         run-on: each missing controller's host
         warning: do not run `cluster init` or remove members; either makes the outage worse.
@@ -140,10 +142,10 @@ reasons:
       - cause: A slow disk or an overloaded host is causing repeated elections.
         check: count how often the leader changes.
     steps:
-      - do: Check that the cluster has a leader again.
+      - check: Check that the cluster has a leader again.
         command: '@cluster list'
         run-on: a controller's host
-      - do: Check whether the change was applied before you retry it.
+      - check: Check whether the change was applied before you retry it.
 
   - id: controllers-of-different-releases
     summary: cluster is read-only because controller versions differ
@@ -155,10 +157,10 @@ reasons:
       - cause: A rolling upgrade is in progress or was not finished.
         check: review the Version column of `ziti agent cluster list`.
     steps:
-      - do: Find the controllers that run an older version.
+      - check: Find the controllers that run an older version.
         command: '@cluster list'
         run-on: a controller's host
-      - do: Upgrade them one at a time to the newest version in the cluster.
+      - prevent: Upgrade them one at a time to the newest version in the cluster.
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
@@ -177,10 +179,10 @@ reasons:
       - cause: A cluster upgrade was not finished, or a newer controller was added to an old cluster.
         check: run `ziti version` on each controller.
     steps:
-      - do: Check each controller's version.
+      - check: Check each controller's version.
         command: ziti version
         run-on: each controller's host
-      - do: Upgrade the older controllers one at a time to match the newest.
+      - prevent: Upgrade the older controllers one at a time to match the newest.
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
@@ -203,12 +205,12 @@ reasons:
       - cause: The disk is slow, or the host is undersized.
         check: run `uptime` and `iostat -x 1 3`.
     steps:
-      - do: If the controller or network was just restarted, wait a few minutes.
+      - repair: If the controller or network was just restarted, wait a few minutes.
         warning: do not restart the controller; that triggers another reconnect storm.
-      - do: If the errors persist, check the host's load.
+      - check: If the errors persist, check the host's load.
         command: uptime; top -b -n 1 | head -15
         run-on: the controller's host
-      - do: If a script or client is flooding the controller, stop it.
+      - repair: If a script or client is flooding the controller, stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
 
   - id: database-operation-repeated
@@ -221,7 +223,7 @@ reasons:
       - cause: Backup jobs overlap, or an integrity check is still running.
         check: run `ziti fabric db check-integrity-status`.
     steps:
-      - do: Wait a minute and retry.
+      - repair: Wait a minute and retry.
 
   - id: name-taken
     summary: name or value must be unique
@@ -236,9 +238,9 @@ reasons:
       - cause: A script tries to create the entity on every run.
         check: the same name appears repeatedly.
     steps:
-      - do: Check whether the existing entity is the one that you need, replacing `identities` with its type.
+      - check: Check whether the existing entity is the one that you need, replacing `identities` with its type.
         command: ziti edge list identities 'name="{.name}"'
-      - do: If it is not, choose a different name.
+      - repair: If it is not, choose a different name.
 
   - id: thing-missing
     summary: entity not found
@@ -251,14 +253,15 @@ reasons:
     causes:
       - cause: The entity was deleted.
       - cause: The ID or name is mistyped.
+      - {id: router-with, if: {text: [router with]}}
     steps:
-      - do: Check whether the router exists.
+      - check: Check whether the router exists.
         command: ziti fabric list routers 'limit none'
-        if: {text: [router with]}
-      - do: Check whether the entity exists.
+        for: router-with
+      - check: Check whether the entity exists.
         command: ziti edge list {.type|its type, such as services or identities} 'limit none'
-        if: {not-text: [router with]}
-      - do: If it was deleted, remove any remaining references to it.
+        for: not router-with
+      - repair: If it was deleted, remove any remaining references to it.
 
   - id: value-refused
     summary: invalid field value
@@ -272,7 +275,7 @@ reasons:
       - cause: If the error came from a dial or bind, the identity no longer has that permission.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: Correct the value and retry.
+      - repair: Correct the value and retry.
 
   - id: program-stopping
     summary: process is shutting down
@@ -302,11 +305,11 @@ reasons:
       - cause: The follower bootstrapped its own cluster before it was added to this one.
         check: both controllers logged a cluster bootstrap before the join.
     steps:
-      - do: If the message keeps appearing, check that all controllers are connected.
+      - check: If the message keeps appearing, check that all controllers are connected.
         command: '@cluster list'
         run-on: a controller's host
         warning: do not run `cluster init` on any of them; it bootstraps a new cluster.
-      - do: If the error persists, back up both databases before changing anything.
+      - repair: If the error persists, back up both databases before changing anything.
         command: '@controller snapshot-db'
         run-on: both controllers' hosts
 

@@ -19,39 +19,39 @@ reasons:
     causes:
       - cause: The target process is not running.
         check: run `ss -ltnp` on the target host.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The process listens on a different port, or only on 127.0.0.1.
         check: read its listen address in `ss -ltnp`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The hostname resolves to the wrong host.
         check: run `getent hosts NAME`.
       - cause: A firewall is rejecting the connection.
         check: the port works locally but not from other hosts.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check that the process is listening on the expected address and port.
+      - check: Check that the process is listening on the expected address and port.
         command: '@show-ports'
         run-on: "{.peer|the peer's host}"
-        stage: connect
-      - do: If the process is not running, start it.
+        for: connect-fails
+      - repair: If the process is not running, start it.
         command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
-        stage: connect
         if: {only-for: [controller, router, cli]}
-      - do: If the process is not running, start it.
+        for: [connect-fails, stopped]
+      - repair: If the process is not running, start it.
         command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: do not start a process that was stopped on purpose.
-        stage: connect
         if: {except-for: [controller, router, cli]}
-      - do: >-
+        for: [connect-fails, stopped]
+      - repair: >-
           If it listens on a different address or port, correct the dialing process's configuration and restart that
           process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
-        stage: connect
+        for: connect-fails
 
   - id: timed-out
     summary: connection timed out
@@ -75,29 +75,30 @@ reasons:
     causes:
       - cause: A firewall or cloud security group is dropping the packets.
         check: run `nc -vz -w 5 HOST PORT` from here and from the target's own network.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The target host is down, or its address is wrong or private.
         check: run `ping HOST` and `ip route get IP`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The connection was silently lost to a NAT timeout, a VPN change, sleep or an overloaded peer.
         check: the peer logs nothing at that time.
         if: {text: [read, write]}
       - cause: An MTU problem is dropping large packets.
         check: small requests work but TLS handshakes hang; test with `ping -M do -s 1472 HOST`.
     steps:
-      - do: Test the connection to the port.
+      - check: Test the connection to the port.
         command: '@test-port {.host} {.port}'
         run-on: '{.at|the affected host}'
-        stage: connect
-      - do: If the test fails, check that the target is listening on that port.
+        for: connect-fails
+      - check: If the test fails, check that the target is listening on that port.
         command: '@show-ports'
         run-on: "{.peer|the peer's host}"
-        stage: connect
-      - do: >-
+        for: connect-fails
+      - repair: >-
           If it is listening, open the port in the firewalls and security groups on the path. Otherwise, start the
           process or correct the address.
         warning: open only this port, and only to the addresses that need it.
-        stage: connect
+        for: connect-fails
+        risky: true # REVIEW
 
   - id: deadline-exceeded
     summary: context deadline exceeded
@@ -118,19 +119,20 @@ reasons:
         check: review its load and its log at that time.
       - cause: Packets are being dropped on the path.
         check: run `nc -vz -w 5 HOST PORT`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: A controller is waiting for the cluster to elect a leader.
         check: run `ziti agent cluster list` on a controller.
         if: {only-for: [controller, router, cli]}
     steps:
-      - do: Check that the peer is reachable.
+      - check: Check that the peer is reachable.
         command: '@test-port {.host} {.port}'
         run-on: '{.at|the affected host}'
-        stage: connect
-      - do: Check the peer's load and its log at that time.
+        for: connect-fails
+      - investigate: Check the peer's load and its log at that time.
         command: 'uptime; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-      - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
+      - prevent: >-
+          If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
   - id: tls-handshake-timeout
     summary: TLS handshake timeout
@@ -148,14 +150,14 @@ reasons:
       - cause: The port belongs to a process that expects a different protocol.
         check: run `openssl s_client -connect HOST:PORT`.
     steps:
-      - do: Check the server's load, and if it is high, wait for clients to finish reconnecting.
+      - check: Check the server's load, and if it is high, wait for clients to finish reconnecting.
         command: uptime; top -b -n 1 | head -15
         run-on: the server
         warning: do not restart the server; that triggers another reconnect storm.
-      - do: Test whether large packets get through.
+      - check: Test whether large packets get through.
         command: ping -c 3 {.host}; ping -c 3 -M do -s 1472 {.host}
         run-on: '{.at|the affected host}'
-      - do: If only the large packets are lost, lower the interface's MTU.
+      - repair: If only the large packets are lost, lower the interface's MTU.
         command: sudo ip link set dev {.interface} mtu 1300
         run-on: '{.at|the affected host}'
         warning: >-
@@ -181,7 +183,7 @@ reasons:
       - cause: A related concurrent operation failed first.
         check: find the first error in the same second.
     steps:
-      - do: Find the root cause in the first of the preceding errors.
+      - check: Find the root cause in the first of the preceding errors.
 
   - id: no-hello
     summary: connected, but no response to the hello message
@@ -196,7 +198,7 @@ reasons:
       - cause: The path to the router loses most packets.
         check: other clients stay connected.
     steps:
-      - do: Read the router's log.
+      - investigate: Read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
@@ -212,7 +214,7 @@ reasons:
       - cause: The router exited or restarted, or a device on the path dropped the connection.
         check: read the router's log at that time.
     steps:
-      - do: Check whether the router exited or restarted at that time.
+      - check: Check whether the router exited or restarted at that time.
         command: '@status ziti-router'
         run-on: "{.peer|the router's host}"
 
@@ -234,10 +236,10 @@ reasons:
       - cause: If the reset comes immediately after connecting, a network filter is blocking the protocol or hostname.
         check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
-      - do: Check whether the peer process exited or restarted at that time.
+      - investigate: Check whether the peer process exited or restarted at that time.
         command: '@status {.peer-unit|the systemd unit, such as ziti-router}; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-      - do: >-
+      - prevent: >-
           If it kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and NAT
           devices on the path.
 
@@ -260,9 +262,9 @@ reasons:
       - cause: A client disconnected before its connection was accepted.
         if: {text: [accept]}
     steps:
-      - do: Wait a minute for the connection to recover.
-        assumes: just-began
-      - do: If it does not, add an antivirus or firewall exception for this executable.
+      - repair: Wait a minute for the connection to recover.
+        for: just-began
+      - repair: If it does not, add an antivirus or firewall exception for this executable.
         run-on: '{.at|the affected host}'
         warning: do not disable the protection; exempt only this executable.
 
@@ -284,10 +286,10 @@ reasons:
         check: review the status of the logging service.
         if: {text: [write /dev/stdout]}
     steps:
-      - do: Read the peer's log to find out why it closed the connection.
+      - investigate: Read the peer's log to find out why it closed the connection.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-        finds: peer-reason
+        for: peer-error-unknown
 
   - id: closed-by-peer
     summary: connection closed by peer (EOF)
@@ -314,10 +316,10 @@ reasons:
         check: run `ls -l FILE`.
         if: {not-text: [tcp, tls, http, https]}
     steps:
-      - do: Read the peer's log, which is the only one that records the reason.
+      - investigate: Read the peer's log, which is the only one that records the reason.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-        finds: peer-reason
+        for: peer-error-unknown
 
   - id: closed-here
     summary: connection was already closed locally
@@ -340,7 +342,7 @@ reasons:
         check: look for shutdown messages nearby.
       - cause: An earlier error closed the connection.
     steps:
-      - do: Find the root cause in an earlier message with the same address or channel.
+      - investigate: Find the root cause in an earlier message with the same address or channel.
 
   - id: not-connected
     summary: socket is not connected
@@ -376,39 +378,37 @@ reasons:
     causes:
       - cause: The hostname is mistyped, or its DNS record was deleted.
         check: run `getent hosts NAME` and `nslookup NAME`.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The name is internal, and this host is outside the network or off the VPN.
         check: run `nslookup NAME INTERNAL_SERVER`.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The name belongs to an OpenZiti service, and the local tunneler is stopped or does not intercept it.
         check: review the tunneler's status on this host.
-        stage: dns
-        if: {only-for: [controller, router, tunneler, cli]}
+        if: {only-for: [controller, router, tunneler, cli], state: dns-fails}
       - cause: This host was offline, or its DNS server is failing or filtering the name.
         check: the name resolves later, or on another network.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The name belongs to a container and resolves only inside its Docker network.
         check: run `docker network inspect NETWORK`.
-        stage: dns
-        if: {only-for: [docker, kubernetes]}
+        if: {only-for: [docker, kubernetes], state: dns-fails}
     steps:
-      - do: Check the hostname's spelling and look it up.
+      - check: Check the hostname's spelling and look it up.
         command: '@resolve {.name}'
         run-on: '{.at|the affected host}'
-        stage: dns
-      - do: If the name is correct, create or restore its DNS record.
-        stage: dns
+        for: dns-fails
+      - repair: If the name is correct, create or restore its DNS record.
         if: {only-for: [controller, router, tunneler, cli]}
-      - do: If the name is correct, check this host's network connection and DNS server, and the name's DNS record.
-        stage: dns
+        for: dns-fails
+      - check: If the name is correct, check this host's network connection and DNS server, and the name's DNS record.
         if: {except-for: [controller, router, tunneler, cli]}
-      - do: Once the name resolves, enroll again with the same token.
+        for: dns-fails
+      - repair: Once the name resolves, enroll again with the same token.
         if: {operation: enroll an identity}
-        stage: dns
-      - do: If the name is wrong, correct the configuration and restart the process.
+        for: dns-fails
+      - repair: If the name is wrong, correct the configuration and restart the process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
-        stage: dns
+        for: dns-fails
 
   - id: dns-failing
     summary: DNS lookup failed
@@ -431,28 +431,28 @@ reasons:
     causes:
       - cause: The network was not up yet, as happens at boot.
         check: the errors stop within seconds.
-        stage: dns
+        if: {state: dns-fails}
       - cause: The DNS server is down or unreachable.
         check: run `nslookup NAME SERVER` with a server from /etc/resolv.conf.
-        stage: dns
+        if: {state: dns-fails}
       - cause: A tunneler is acting as the DNS server and has no upstream.
         check: run `resolvectl status`.
-        stage: dns
+        if: {state: dns-fails}
     steps:
-      - do: Check which DNS server the host uses and whether it responds.
+      - check: Check which DNS server the host uses and whether it responds.
         command: '@show-resolvers; @resolve {.name}'
         run-on: '{.at|the affected host}'
-        stage: dns
-      - do: If it does not respond, fix it or configure a working server.
+        for: dns-fails
+      - repair: If it does not respond, fix it or configure a working server.
         warning: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
-        stage: dns
-      - do: >-
+        for: dns-fails
+      - repair: >-
           If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
           `[Unit]`.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
-        stage: dns
         if: {only-for: [linux]}
+        for: dns-fails
 
   - id: no-route
     summary: no route to host
@@ -468,22 +468,22 @@ reasons:
     causes:
       - cause: The target host is down, or its address is not in use on that network.
         check: run `ping HOST` and `ip neigh`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: A firewall such as firewalld is rejecting the connection.
         check: ping works but the port does not; run `firewall-cmd --list-all` on the target.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check whether the target responds to ping.
+      - check: Check whether the target responds to ping.
         command: ping -c 3 {.host}
         run-on: '{.at|the affected host}'
-        stage: connect
-      - do: If it does not respond, start the host or correct the address.
-        stage: connect
-      - do: If it responds, review its firewall rules and open the port.
+        for: connect-fails
+      - repair: If it does not respond, start the host or correct the address.
+        for: connect-fails
+      - check: If it responds, review its firewall rules and open the port.
         command: sudo firewall-cmd --list-all
         run-on: "{.peer|the peer's host}"
         warning: open only this port, and only to the addresses that need it.
-        stage: connect
+        for: connect-fails
 
   - id: network-unreachable
     summary: network is unreachable
@@ -502,20 +502,20 @@ reasons:
     causes:
       - cause: The network is not up yet, or the cable, Wi-Fi or VPN is disconnected.
         check: run `ip route get IP`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The target is an IPv6 address, and this host has no IPv6 connectivity.
         check: run `ip -6 route`.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Check the host's addresses and its route to the target.
+      - check: Check the host's addresses and its route to the target.
         command: ip -br addr; ip route get {.ip|the IP address}
         run-on: '{.at|the affected host}'
-        stage: connect
-      - do: If the network is down, restore it.
+        for: connect-fails
+      - repair: If the network is down, restore it.
         run-on: '{.at|the affected host}'
-        stage: connect
-      - do: If only IPv6 fails and the process does not fall back to IPv4, configure the IPv4 address.
-        stage: connect
+        for: connect-fails
+      - repair: If only IPv6 fails and the process does not fall back to IPv4, configure the IPv4 address.
+        for: connect-fails
 
   - id: address-in-use
     summary: address already in use
@@ -533,15 +533,16 @@ reasons:
         check: run `sudo ss -lunp "sport = :53"`.
         if: {text: [53], only-for: [linux]}
     steps:
-      - do: Find the process that is using the port.
+      - check: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: '{.at|the affected host}'
-      - do: If it is a second instance, stop the one that is not needed.
+      - repair: If it is a second instance, stop the one that is not needed.
         run-on: '{.at|the affected host}'
         warning: >-
           stopping the live instance drops its connections, so identify it first. Never run two instances on the
           same data.
-      - do: If another application needs the port, move one of the two, and update its advertised address and firewall.
+      - repair: >-
+          If another application needs the port, move one of the two, and update its advertised address and firewall.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
 
   - id: address-not-on-this-host
@@ -570,18 +571,20 @@ reasons:
         check: restarting the process fixes it.
       - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled.
         check: run `ip -6 addr`.
+      - {id: listen, if: {text: [listen]}}
+      - {id: dial, if: {text: [dial]}}
     steps:
-      - do: Check the host's addresses and connection counts.
+      - check: Check the host's addresses and connection counts.
         command: ip -br addr; ss -s
         run-on: '{.at|the affected host}'
-      - do: Bind to a local address or 0.0.0.0, and advertise the public address.
+      - repair: Bind to a local address or 0.0.0.0, and advertise the public address.
         run-on: '{.at|the affected host}'
         warning: binding 0.0.0.0 exposes the port on every interface, so review the firewall first.
-        if: {text: [listen]}
-      - do: If there are thousands of connections, find the process that opens them.
+        for: listen
+      - check: If there are thousands of connections, find the process that opens them.
         command: sudo ss -tnp dst {.host}
         run-on: '{.at|the affected host}'
-        if: {text: [dial]}
+        for: dial
 
   - id: socket-forbidden
     summary: socket access forbidden by Windows
@@ -599,10 +602,10 @@ reasons:
       - cause: Antivirus software or the firewall is blocking the process.
         check: look for the process in that product's log.
     steps:
-      - do: Check whether the port is in a reserved range.
+      - check: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
         run-on: '{.at|the affected host}'
-      - do: If it is reserved, choose a port outside those ranges, and update the advertised address.
+      - repair: If it is reserved, choose a port outside those ranges, and update the advertised address.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
-      - do: If it is not reserved, add an antivirus or firewall exception for this executable.
+      - repair: If it is not reserved, add an antivirus or firewall exception for this executable.
         warning: do not disable the protection; exempt only this executable.

@@ -14,9 +14,9 @@ reasons:
       - cause: '`zrok share` or `zrok access` was started without `--headless`.'
         if: {program: zrok}
     steps:
-      - do: Start `zrok share` and `zrok access` with `--headless`.
+      - repair: Start `zrok share` and `zrok access` with `--headless`.
         if: {program: zrok}
-      - do: Pass every value as an option, so that the command does not prompt, or give it a terminal.
+      - repair: Pass every value as an option, so that the command does not prompt, or give it a terminal.
 
   - id: user-unknown
     summary: the user ID has no account
@@ -26,9 +26,9 @@ reasons:
       - 'user: Current requires cgo or $USER'
     meaning: The process runs under a user ID that has no entry in /etc/passwd, as is common in containers.
     steps:
-      - do: Check whether the user ID has an account on the host or in the container.
+      - check: Check whether the user ID has an account on the host or in the container.
         command: getent passwd {.uid|the numeric user ID of the process}
-      - do: Run the process as a user that exists there.
+      - repair: Run the process as a user that exists there.
 
   - id: config-key-missing
     summary: a required key is missing
@@ -39,4 +39,4 @@ reasons:
       - cause: The configuration file does not set that key.
         confirmed-by: required configuration value
     steps:
-      - do: Add the key that the error names to the configuration file.
+      - repair: Add the key that the error names to the configuration file.

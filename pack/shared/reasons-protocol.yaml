@@ -18,10 +18,11 @@ reasons:
         if: {not-text: [could not negotiate connection]}
       - cause: A router or client is configured with the wrong port.
         check: compare the configured ports.
+      - {id: could-not-negotiate, if: {text: [could not negotiate connection]}}
     steps:
-      - do: Check the remote address; an unknown one is probably a scanner and can be ignored.
-        if: {not-text: [could not negotiate connection]}
-      - do: If one of your routers or clients dialed the wrong port, correct its configuration and restart it.
+      - check: Check the remote address; an unknown one is probably a scanner and can be ignored.
+        for: not could-not-negotiate
+      - repair: If one of your routers or clients dialed the wrong port, correct its configuration and restart it.
         run-on: the dialing host
         warning: restarting drops all connections through this process.
 
@@ -46,10 +47,10 @@ reasons:
         if: {text: [channel version]}
       - cause: The peer rejected the connection for a reason that only it logs.
     steps:
-      - do: Find the reason in the peer's log at that time.
+      - investigate: Find the reason in the peer's log at that time.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-        finds: peer-reason
+        for: peer-error-unknown
 
   - id: address-malformed
     summary: malformed address
@@ -71,25 +72,27 @@ reasons:
         confirmed-by: [too many colons in address]
       - cause: The port is not a number from 1 to 65535.
         if: {text: [unknown port, invalid port]}
-      - cause: The URL does not start with a scheme such as `http://` or `https://`.
+      - id: unsupported-protocol-scheme
+        cause: The URL does not start with a scheme such as `http://` or `https://`.
         if: {text: [unsupported protocol scheme]}
       - cause: A template variable was empty, producing an address such as `tls::1280`.
+      - {id: raft-peer, if: {text: [raft peer, appendEntries]}}
     steps:
-      - do: >-
+      - repair: >-
           Once the cluster has a leader, remove the member with this address if it is still listed, and add it as
           `tls:HOST:PORT`.
-        if: {text: [raft peer, appendEntries]}
-      - do: Write the URL with its scheme, as `http://HOST:PORT` or `https://HOST:PORT`.
-        if: {text: [unsupported protocol scheme]}
-      - do: Find the address in the configuration.
+        for: raft-peer
+      - repair: Write the URL with its scheme, as `http://HOST:PORT` or `https://HOST:PORT`.
+        for: unsupported-protocol-scheme
+      - check: Find the address in the configuration.
         command: grep -nF "{.address}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
-        if: {not-text: [raft peer, appendEntries, unsupported protocol scheme]}
-      - do: >-
+        for: not unsupported-protocol-scheme or raft-peer
+      - repair: >-
           Use `tls:HOST:PORT` for control channels and links, `https://HOST:PORT` for a URL, and `HOST:PORT` for an
           advertised API or edge address. Then start the process.
         run-on: '{.at|the affected host}'
-        if: {not-text: [raft peer, appendEntries, unsupported protocol scheme]}
+        for: not unsupported-protocol-scheme or raft-peer
 
   - id: value-empty
     summary: the name or path is empty
@@ -106,9 +109,10 @@ reasons:
       - cause: A variable or a setting is not set.
       - cause: A list has a space after a comma, or ends with a comma.
         if: {program: cli}
+      - {id: id-or-name, confirmed-by: [id or name]}
     steps:
-      - do: Check the command or the configuration for an empty value, and write lists without spaces.
-        confirmed-by: [id or name]
+      - check: Check the command or the configuration for an empty value, and write lists without spaces.
+        for: id-or-name
 
   - id: proxy-refused
     summary: HTTP proxy connection failed
@@ -129,14 +133,15 @@ reasons:
         check: >-
           run `env | grep -i proxy` and `systemctl show SERVICE -p Environment`, and look for `proxy` in the
           configuration.
+      - {id: 407-2, if: {text: ['407', Proxy Authentication Required]}}
     steps:
-      - do: Add the proxy's username and password to the proxy setting.
-        if: {text: ['407', Proxy Authentication Required]}
-      - do: Find where the proxy is configured.
+      - repair: Add the proxy's username and password to the proxy setting.
+        for: 407-2
+      - check: Find where the proxy is configured.
         command: env | grep -i proxy; systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
         run-on: '{.at|the affected host}'
-      - do: If the proxy is required, ask its administrator to allow the host and port.
-      - do: If it is not required, remove the setting and restart the process.
+      - repair: If the proxy is required, ask its administrator to allow the host and port.
+      - repair: If it is not required, remove the setting and restart the process.
         run-on: '{.at|the affected host}'
         warning: >-
           restarting drops the process's connections. Confirm first with `nc -vz HOST PORT` that the target is
@@ -158,10 +163,10 @@ reasons:
       - cause: The proxy forwards to the wrong address or port.
         check: review the proxy's configuration and log.
     steps:
-      - do: Check that the server is running, and start it if it is not.
+      - check: Check that the server is running, and start it if it is not.
         command: '@status {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: the server behind the proxy
-      - do: If it is running, correct the backend address and port in the proxy's configuration.
+      - repair: If it is running, correct the backend address and port in the proxy's configuration.
         run-on: the proxy
 
   - id: server-unavailable
@@ -179,15 +184,15 @@ reasons:
       - cause: The load balancer has no healthy backend.
         check: review the load balancer's status page or log.
     steps:
-      - do: Check that the cluster has a leader and all controllers are connected.
+      - check: Check that the cluster has a leader and all controllers are connected.
         command: '@cluster list'
         run-on: a controller's host
         if: {only-for: [controller, router, cli]}
-      - do: If there is a leader, check the controller's load and its log at that time.
+      - check: If there is a leader, check the controller's load and its log at that time.
         command: 'uptime; @log-since ziti-controller "{.time}"'
         run-on: the controller's host
         if: {only-for: [controller, router, cli]}
-      - do: Retry in a minute. If the error persists, check the server's load and its log, or ask its operator to.
+      - repair: Retry in a minute. If the error persists, check the server's load and its log, or ask its operator to.
         if: {except-for: [controller, router, cli]}
 
   - id: token-expired
@@ -204,17 +209,18 @@ reasons:
         check: compare `timedatectl` on both.
       - cause: A user or script is reusing an old token.
         check: find out when it last logged in.
+      - {id: enroll, if: {text: [enroll, enrollment]}}
     steps:
-      - do: Issue a new enrollment token, and enroll with it.
-        if: {text: [enroll, enrollment]}
-      - do: Compare the clocks of the two hosts, and correct the one that is wrong.
+      - repair: Issue a new enrollment token, and enroll with it.
+        for: enroll
+      - check: Compare the clocks of the two hosts, and correct the one that is wrong.
         command: '@show-clock'
         run-on: both hosts
-      - do: If the clocks agree and the client does not refresh its token within a minute, re-authenticate it.
-        if: {not-text: [enroll, enrollment]}
-      - do: If the error came from the ziti CLI, log in again.
-        if: {not-text: [enroll, enrollment]}
+      - repair: If the clocks agree and the client does not refresh its token within a minute, re-authenticate it.
+        for: not enroll
+      - repair: If the error came from the ziti CLI, log in again.
         command: ziti edge login {.host}:{.port} -u {.user|the username}
+        for: not enroll
 
   - id: token-from-the-future
     summary: token is not valid yet (clock skew)
@@ -227,7 +233,7 @@ reasons:
       - cause: The validating host's clock is behind, or the issuer's is ahead.
         check: compare `timedatectl` on both.
     steps:
-      - do: Check both clocks and enable NTP time synchronization.
+      - check: Check both clocks and enable NTP time synchronization.
         command: '@show-clock; sudo timedatectl set-ntp true'
         run-on: both hosts
         warning: a large clock change can expire API sessions on that host.
@@ -253,12 +259,13 @@ reasons:
       - cause: The external JWT signer's issuer or audience does not match the identity provider's.
         check: run `ziti edge list ext-jwt-signers -j`.
         if: {text: [invalid issuer, invalid audience]}
+      - {id: token-unverifiable, if: {text: [token is unverifiable, token is malformed]}}
     steps:
-      - do: Re-authenticate to get a token signed with the current key.
-      - do: If every token from the identity provider fails, correct the external JWT signer's issuer or audience.
+      - repair: Re-authenticate to get a token signed with the current key.
+      - repair: If every token from the identity provider fails, correct the external JWT signer's issuer or audience.
         command: ziti edge list ext-jwt-signers -j
         warning: if others authenticate through this signer, changing its issuer or audience locks them out.
-        if: {not-text: [token is unverifiable, token is malformed]}
+        for: not token-unverifiable
 
   - id: token-signed-with-another-key
     summary: token signature is invalid
@@ -274,11 +281,11 @@ reasons:
       - cause: The token comes from a different network or an earlier installation.
         check: look at the token's issuer URL.
     steps:
-      - do: For an enrollment token, check that its URL serves the controller's own certificate.
+      - check: For an enrollment token, check that its URL serves the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
-      - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
-      - do: Issue a new enrollment token, or re-authenticate to get a new access token.
+      - repair: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
+      - repair: Issue a new enrollment token, or re-authenticate to get a new access token.
 
   - id: second-factor-due
     summary: MFA posture check requires a new code
@@ -295,7 +302,7 @@ reasons:
       - cause: The router restarted. In 2.0, it loses its MFA state and does not recover it from the API session.
         check: the client disconnected from this router shortly before.
     steps:
-      - do: Enter a new MFA code. If there is no prompt, turn the identity off and on or re-authenticate.
+      - repair: Enter a new MFA code. If there is no prompt, turn the identity off and on or re-authenticate.
         run-on: the client
 
   - id: command-failed
@@ -314,8 +321,8 @@ reasons:
         check: run `sudo journalctl -k | grep -i oom`.
         if: {text: ['signal: killed']}
     steps:
-      - do: Read the command's output after the exit status or in the preceding line.
-      - do: If there is none, check the service's user and capabilities.
+      - investigate: Read the command's output after the exit status or in the preceding line.
+      - check: If there is none, check the service's user and capabilities.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
 
@@ -339,13 +346,13 @@ reasons:
       - cause: A manual edit introduced a syntax error, such as a stray comma or quote.
         check: run `jq . FILE`.
     steps:
-      - do: If the message names a URL, inspect its response.
+      - check: If the message names a URL, inspect its response.
         command: '@curl -ki {.url|the URL}'
         run-on: '{.at|the affected host}'
-      - do: If the message names a file, check its size and syntax.
+      - check: If the message names a file, check its size and syntax.
         command: ls -l {.file}; jq . {.file} >/dev/null
         run-on: '{.at|the affected host}'
-      - do: Correct the URL, or restore the file from a backup.
+      - repair: Correct the URL, or restore the file from a backup.
         warning: copy the corrupt file first; an identity file may hold the only copy of a private key.
 
   - id: yaml-malformed
@@ -367,10 +374,10 @@ reasons:
       - cause: A template placeholder was not expanded.
         check: run `grep -nF -e '{{' -e '${' FILE`.
     steps:
-      - do: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
+      - check: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
         command: grep -nP '\t|\{\{|\$\{' {.file|the configuration file}
         run-on: '{.at|the affected host}'
-      - do: Fix the line, indenting with spaces only, and start the process.
+      - repair: Fix the line, indenting with spaces only, and start the process.
         run-on: '{.at|the affected host}'
 
   - id: value-of-wrong-type
@@ -389,8 +396,8 @@ reasons:
         check: look for sections whose contents are commented out.
         if: {text: [is nil]}
     steps:
-      - do: Identify the configuration section from the function names in the stack trace.
-      - do: Quote strings, leave numbers unquoted and fill in empty sections, then start the process.
+      - check: Identify the configuration section from the function names in the stack trace.
+      - repair: Quote strings, leave numbers unquoted and fill in empty sections, then start the process.
         run-on: '{.at|the affected host}'
 
   - id: time-or-number-unreadable
@@ -410,8 +417,8 @@ reasons:
       - cause: A numeric or boolean setting is empty or contains stray text or spaces.
         if: {text: [parsing]}
     steps:
-      - do: Search the configuration for the value quoted in the message.
+      - check: Search the configuration for the value quoted in the message.
         command: grep -nF "{.value}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
-      - do: Correct the value, using a plain number or a duration such as 30s, 5m or 24h, and start the process.
+      - repair: Correct the value, using a plain number or a duration such as 30s, 5m or 24h, and start the process.
         run-on: '{.at|the affected host}'

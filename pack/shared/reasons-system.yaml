@@ -26,26 +26,35 @@ reasons:
       - cause: SELinux or AppArmor blocked the operation.
         check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
         if: {only-for: [linux]}
+      - {id: listen-tcp, if: {text: [listen tcp, listen udp]}}
+      - {id: access-denied, if: {text: [Access is denied]}}
+      - {id: listen-tcp-2, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}}
+      - {id: listen, if: {text: [listen, bind]}}
     steps:
-      - do: Compare the ownership of the path with the service's user and capabilities.
+      - check: Compare the ownership of the path with the service's user and capabilities.
         command: sudo namei -l {.path}; systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
-        if: {not-text: [listen tcp, listen udp], only-for: [linux, macos]}
-      - do: Check that the user who runs the process has access to the path, or run the command as administrator.
-        if: {platform: windows, text: [Access is denied]}
-      - do: If a file has the wrong owner, give it the owner of the service's data directory.
+        if: {only-for: [linux, macos]}
+        for: not listen-tcp
+      - check: Check that the user who runs the process has access to the path, or run the command as administrator.
+        if: {platform: windows}
+        for: access-denied
+      - repair: If a file has the wrong owner, give it the owner of the service's data directory.
         command: sudo chown --reference={.datadir|the data directory}/ {.path}
         run-on: '{.at|the affected host}'
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
-        if: {not-text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/], only-for: [linux, macos]}
-      - do: >-
+        if: {only-for: [linux, macos]}
+        for: not listen-tcp-2
+      - repair: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
         command: 'sudo systemctl edit {.unit|the systemd unit, such as ziti-router} && @restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
-        if: {text: [listen, bind], only-for: [linux]}
+        if: {only-for: [linux]}
+        for: listen
+        risky: true # REVIEW
 
   - id: no-such-file
     summary: no such file or directory
@@ -66,13 +75,13 @@ reasons:
         check: run `docker inspect CONTAINER`.
         if: {only-for: [docker, kubernetes]}
     steps:
-      - do: List the directory, and check the service's working directory.
+      - check: List the directory, and check the service's working directory.
         command: sudo ls -laH {.dir|the directory}; systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory
         run-on: '{.at|the affected host}'
-      - do: If the file is elsewhere, put its absolute path in the configuration.
+      - repair: If the file is elsewhere, put its absolute path in the configuration.
         run-on: '{.at|the affected host}'
-      - do: If the file was deleted, restore it from a backup. A private key cannot be recreated.
-      - do: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.
+      - repair: If the file was deleted, restore it from a backup. A private key cannot be recreated.
+      - repair: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.
 
   - id: wrong-kind-of-path
     summary: path is the wrong file type
@@ -91,10 +100,10 @@ reasons:
         if: {only-for: [docker, kubernetes]}
       - cause: The setting names a directory instead of a file inside it.
     steps:
-      - do: Check what exists at the path, on the host itself.
+      - check: Check what exists at the path, on the host itself.
         command: ls -ld {.path}; ls -la {.path}
         run-on: the affected host
-      - do: >-
+      - repair: >-
           If Docker created an empty directory, stop the container, replace the directory with the file and recreate
           the container.
         command: rmdir {.path}
@@ -103,7 +112,7 @@ reasons:
           use `rmdir`, not `rm -r`, so that only an empty directory is removed. Recreating the container destroys any
           data outside its volumes.
         if: {only-for: [docker, kubernetes]}
-      - do: If the setting is wrong, correct the path in the configuration.
+      - repair: If the setting is wrong, correct the path in the configuration.
 
   - id: already-exists
     summary: file already exists
@@ -119,11 +128,11 @@ reasons:
       - cause: A previous run was killed before it could clean up.
         check: look at the file's timestamp or `ip route`.
     steps:
-      - do: Check for a second instance.
+      - check: Check for a second instance.
         command: pgrep -af ziti
         run-on: '{.at|the affected host}'
-      - do: If it is a nonempty identity file from an earlier enrollment of the same identity, use it.
-      - do: If it is a leftover file, move it aside and retry.
+      - repair: If it is a nonempty identity file from an earlier enrollment of the same identity, use it.
+      - repair: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
         run-on: '{.at|the affected host}'
         warning: do not delete or overwrite it; it may be the only copy of a private key or of other data.
@@ -141,10 +150,10 @@ reasons:
       - cause: The service's PATH is shorter than your shell's.
         check: run `systemctl show SERVICE -p Environment`.
     steps:
-      - do: Check whether the command quoted after `exec:` is installed.
+      - check: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
         run-on: where the program runs
-      - do: If it is missing, install its package and restart the process.
+      - repair: If it is missing, install its package and restart the process.
         warning: restarting drops all connections through this process.
 
   - id: file-in-use
@@ -165,12 +174,12 @@ reasons:
       - cause: An executable was being overwritten while it was running. Stop it before replacing it.
         if: {text: [text file busy]}
     steps:
-      - do: Wait a minute for any backup or antivirus scan to finish, then retry.
-        assumes: just-began
-      - do: If the error persists, find the process that is using the file.
+      - repair: Wait a minute for any backup or antivirus scan to finish, then retry.
+        for: just-began
+      - check: If the error persists, find the process that is using the file.
         command: sudo fuser -v {.path}
         run-on: '{.at|the affected host}'
-      - do: If that process is not needed, stop it.
+      - repair: If that process is not needed, stop it.
         warning: if it is the live instance, its connections will drop. Stop it cleanly, not with `kill -9`.
 
   - id: disk-full
@@ -196,21 +205,22 @@ reasons:
         check: run `df -i PATH`.
         if: {only-for: [linux]}
     steps:
-      - do: Find the full file system and its largest directories.
+      - check: Find the full file system and its largest directories.
         command: df -h {.path}; df -i {.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
         run-on: '{.at|the affected host}'
-      - do: Free space by trimming old logs and moving old database snapshots to another host.
+      - repair: Free space by trimming old logs and moving old database snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
         run-on: '{.at|the affected host}'
         warning: >-
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
         if: {only-for: [controller]}
-      - do: Free space by deleting old logs and other files that you no longer need.
+        risky: true # REVIEW
+      - repair: Free space by deleting old logs and other files that you no longer need.
         run-on: '{.at|the affected host}'
         warning: never delete an identity file or a private key.
         if: {except-for: [controller]}
-      - do: Check that the process has recovered and that the files it was writing are intact.
+      - investigate: Check that the process has recovered and that the files it was writing are intact.
         command: '@status {.unit|the systemd unit, such as ziti-router}; @log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: '{.at|the affected host}'
 
@@ -230,17 +240,18 @@ reasons:
         check: run `dmesg | grep -i "remount\|i/o error"`.
         if: {only-for: [linux]}
     steps:
-      - do: Check the kernel log for disk errors and remounts.
+      - investigate: Check the kernel log for disk errors and remounts.
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - do: If there are disk errors, stop the process, copy its data elsewhere, replace the disk and start it again.
+      - repair: >-
+          If there are disk errors, stop the process, copy its data elsewhere, replace the disk and start it again.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
-      - do: If there are no disk errors, configure a path that the process is allowed to write to.
+      - repair: If there are no disk errors, configure a path that the process is allowed to write to.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p ProtectSystem -p ReadWritePaths
         run-on: '{.at|the affected host}'
 
@@ -263,25 +274,25 @@ reasons:
       - cause: A network file system was disconnected or remounted.
         check: run `findmnt -T PATH`.
     steps:
-      - do: Check the system log for disk errors.
+      - investigate: Check the system log for disk errors.
         command: sudo dmesg | tail -50; findmnt -T {.path}
         run-on: '{.at|the affected host}'
-      - do: Stop the process.
+      - repair: Stop the process.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
         if: {only-for: [controller]}
-      - do: Stop the process.
+      - repair: Stop the process.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: stopping drops its connections.
         if: {except-for: [controller]}
-      - do: Copy its data to a healthy disk.
+      - repair: Copy its data to a healthy disk.
         command: sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: do not repair the file system before making this copy; a repair can delete corrupt files.
-      - do: >-
+      - repair: >-
           Test the disk and replace it if it is failing. Then start the process, keeping its data off network file
           systems.
 
@@ -305,15 +316,15 @@ reasons:
         check: run `sysctl fs.inotify`.
         if: {only-for: [linux]}
     steps:
-      - do: "Raise the limit: set `LimitNOFILE=262144` under `[Service]`, or a container's `nofile` ulimit."
+      - prevent: "Raise the limit: set `LimitNOFILE=262144` under `[Service]`, or a container's `nofile` ulimit."
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - do: Restart the process to apply it.
+      - repair: Restart the process to apply it.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
-      - do: Count the descriptors over the next hours. If the number only grows, connections are leaking.
+      - check: Count the descriptors over the next hours. If the number only grows, connections are leaking.
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: '{.at|the affected host}'
 
@@ -326,7 +337,7 @@ reasons:
       - could not enable file watching%sno space left on device
     meaning: The kernel limits the inotify instances and watches of each user.
     steps:
-      - do: Check the inotify limits, and raise them with `sysctl -w`.
+      - check: Check the inotify limits, and raise them with `sysctl -w`.
         command: sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
@@ -357,11 +368,11 @@ reasons:
         check: run `systemctl show SERVICE -p TasksMax -p TasksCurrent`.
         if: {text: [fork/exec … resource temporarily unavailable], only-for: [linux]}
     steps:
-      - do: Check free memory, the largest processes and any OOM kills.
+      - investigate: Check free memory, the largest processes and any OOM kills.
         command: free -m; ps aux --sort=-rss | head; sudo journalctl -k | grep -i oom
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - do: Add memory, raise the memory limit, or stop unneeded processes.
+      - repair: Add memory, raise the memory limit, or stop unneeded processes.
         warning: stopping a process disconnects its users. Do not stop a process just because it is large.
 
   - id: message-too-long
@@ -377,7 +388,7 @@ reasons:
       - cause: An application is sending oversized datagrams.
         check: only one service is affected.
     steps:
-      - do: Find the largest packet that gets through, working down from 1472 bytes.
+      - check: Find the largest packet that gets through, working down from 1472 bytes.
         command: ping -M do -s 1472 {.host}
         run-on: '{.at|the affected host}'
-      - do: Configure the application to send smaller datagrams.
+      - repair: Configure the application to send smaller datagrams.

@@ -21,10 +21,10 @@ reasons:
       - cause: The chain file starts with a different certificate, such as the CA.
         check: the leaf certificate must come first.
     steps:
-      - do: Compare the public keys, which must be identical.
+      - check: Compare the public keys, which must be identical.
         command: sudo openssl x509 -noout -pubkey -in {.cert|the certificate}; sudo openssl pkey -pubout -in {.key}
         run-on: the host that owns the key pair
-      - do: If they differ, restore the matching file from a backup or the last renewal, and restart the process.
+      - repair: If they differ, restore the matching file from a backup or the last renewal, and restart the process.
         run-on: the host that owns the key pair
         warning: >-
           move the old key aside instead of overwriting it; another certificate may depend on it. Restarting drops the
@@ -51,11 +51,11 @@ reasons:
       - cause: A scanner, health check or proxy is sending plaintext.
         check: look at the remote address.
     steps:
-      - do: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
-      - do: If this is a client, check whether the target port serves TLS.
+      - check: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
+      - check: If this is a client, check whether the target port serves TLS.
         command: openssl s_client -connect {.host}:{.port} </dev/null
         run-on: '{.at|the affected host}'
-      - do: Correct the scheme or port in the client's configuration.
+      - repair: Correct the scheme or port in the client's configuration.
 
   - id: no-common-tls
     summary: no common TLS version or cipher suite
@@ -75,25 +75,24 @@ reasons:
     causes:
       - cause: An old client or operating system does not support TLS 1.2.
         check: run `openssl s_client -connect HOST:PORT -tls1_2`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The range set by `minTLSVersion` and `maxTLSVersion` is too narrow.
         check: review the `web` section of the configuration.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The client does not support the server certificate's key type.
         check: inspect the server certificate's public key algorithm.
-        if: {text: [handshake failure]}
-        stage: tls
+        if: {text: [handshake failure], state: tls-fails}
       - cause: With TLS 1.2, the client sent no certificate.
         check: the server logs `client didn't provide a certificate`.
-        if: {text: [handshake failure]}
-        stage: tls
+        if: {text: [handshake failure], state: tls-fails}
     steps:
-      - do: Check that the server accepts TLS 1.2 or TLS 1.3.
+      - check: Check that the server accepts TLS 1.2 or TLS 1.3.
         command: openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null; openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
         run-on: the client
-        stage: tls
-      - do: Upgrade the older client or server.
-      - do: If the server is too restrictive, set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
+        for: tls-fails
+      - prevent: Upgrade the older client or server.
+      - repair: >-
+          If the server is too restrictive, set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
         run-on: the server
         warning: do not allow versions older than TLS 1.2, which are insecure. Restarting drops the server's connections.
 
@@ -111,23 +110,23 @@ reasons:
     causes:
       - cause: The port is wrong, and the peer has no handler for the requested protocol.
         check: the peer logs `not handler for requested protocols`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: A shared web server or proxy has no certificate for the requested hostname (SNI).
         check: run `openssl s_client -connect HOST:PORT -servername HOST`.
-        stage: tls
         confirmed-by: [unrecognized name]
+        if: {state: tls-fails}
       - cause: The peer cannot use its own certificate or key.
         check: read its log at that time.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: Find the reason in the peer's log at that time.
+      - investigate: Find the reason in the peer's log at that time.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-        finds: peer-reason
-      - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
+        for: peer-error-unknown
+      - check: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
         run-on: '{.at|the affected host}'
-        stage: tls
+        for: tls-fails
 
   - id: no-common-application-protocol
     summary: no matching ALPN protocol
@@ -147,16 +146,16 @@ reasons:
         check: the remote address is unfamiliar, or the logged protocol list is empty.
       - cause: A proxy or load balancer does not pass ALPN through.
         check: run `openssl s_client -alpn ziti-ctrl -connect HOST:PORT` both directly and through it.
-        stage: tls
+        if: {state: tls-fails}
     steps:
-      - do: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
-      - do: >-
+      - check: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
+      - check: >-
           Test the port with the expected protocol: `ziti-ctrl` for a control channel, `ziti-link` for a link,
           `ziti-edge` for an SDK client or `h2` for the API.
         command: openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} </dev/null
         run-on: the dialing host
-        stage: tls
-      - do: Correct the port on the dialing node, or switch the proxy to TLS passthrough.
+        for: tls-fails
+      - repair: Correct the port on the dialing node, or switch the proxy to TLS passthrough.
         warning: reconfiguring a load balancer drops every connection through it.
 
   - id: data-damaged
@@ -173,12 +172,12 @@ reasons:
       - cause: The peer switched to a different protocol mid-connection.
         check: look at the remote address.
     steps:
-      - do: Test an alternate path, using a different cable or bypassing the VPN or proxy.
-      - do: Temporarily disable offloading to test the network adapter.
+      - check: Test an alternate path, using a different cable or bypassing the VPN or proxy.
+      - repair: Temporarily disable offloading to test the network adapter.
         command: sudo ethtool -K {.interface} gro off tso off
         run-on: '{.at|the affected host}'
         warning: this can briefly interrupt the network and raises CPU use.
-      - do: Restore offloading if the errors continue.
+      - repair: Restore offloading if the errors continue.
         command: sudo ethtool -K {.interface} gro on tso on
         run-on: '{.at|the affected host}'
 
@@ -204,21 +203,23 @@ reasons:
         check: '`head -1 KEY` must not show `ENCRYPTED`.'
       - cause: The certificate and key paths are swapped.
         check: run `head -1` on both files.
-      - cause: The certificate setting is not a file path or a `file:` URL.
+      - id: location-scheme-not
+        cause: The certificate setting is not a file path or a `file:` URL.
         if: {text: [location scheme not supported]}
-      - cause: The `identity` section names a certificate but no key.
+      - id: key-specified-for
+        cause: The `identity` section names a certificate but no key.
         if: {text: [key specified for identity]}
     steps:
-      - do: Replace the value with the path of the certificate file.
-        if: {text: [location scheme not supported]}
-      - do: Set `key` in the `identity` section to the path of the certificate's private key.
-        if: {text: [key specified for identity]}
-      - do: Check that one file starts with `CERTIFICATE` and the other with `PRIVATE KEY`, without `ENCRYPTED`.
+      - repair: Replace the value with the path of the certificate file.
+        for: location-scheme-not
+      - repair: Set `key` in the `identity` section to the path of the certificate's private key.
+        for: key-specified-for
+      - check: Check that one file starts with `CERTIFICATE` and the other with `PRIVATE KEY`, without `ENCRYPTED`.
         command: sudo head -1 {.cert|the certificate} {.key}
         run-on: '{.at|the affected host}'
-      - do: If the paths are swapped or wrong, correct the configuration and start the process.
+      - repair: If the paths are swapped or wrong, correct the configuration and start the process.
         run-on: '{.at|the affected host}'
-      - do: If the key is encrypted, create a decrypted copy and point the configuration at it.
+      - repair: If the key is encrypted, create a decrypted copy and point the configuration at it.
         command: >-
           sudo sh -c 'umask 077; openssl pkey -in "$1" -out "$1.plain" && chown "$2:" "$1.plain"' sh {.key}
           {.user|the username}
@@ -234,9 +235,9 @@ reasons:
       - location scheme not supported for saving
     meaning: The certificate is a `pem:` value in the configuration, so there is no file in which to save a new one.
     steps:
-      - do: Copy the inline `cert` and `server_cert` values to files that the process can write.
+      - repair: Copy the inline `cert` and `server_cert` values to files that the process can write.
         run-on: '{.at|the affected host}'
-      - do: Replace the `pem:` values with the paths of those files, and restart the process.
+      - repair: Replace the `pem:` values with the paths of those files, and restart the process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
 
@@ -259,13 +260,13 @@ reasons:
       - cause: A large transfer is blocking smaller messages.
         check: the errors stop when the transfer ends.
     steps:
-      - do: Check the peer's load and its log at that time.
+      - investigate: Check the peer's load and its log at that time.
         command: 'uptime; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
-      - do: If the load is low, test for packet loss.
+      - check: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
         run-on: '{.at|the affected host}'
-      - do: Reduce the load on the saturated host or network.
+      - repair: Reduce the load on the saturated host or network.
         warning: do not restart the peer just for this; all of its clients would reconnect at once.
 
   - id: tls-failed-in-c-client
@@ -278,22 +279,22 @@ reasons:
     causes:
       - cause: The server's certificate is untrusted or has expired.
         check: run `openssl s_client -connect HOST:PORT -showcerts`.
-        stage: tls
+        if: {state: tls-fails}
       - cause: A proxy or antivirus product is intercepting TLS.
         check: look at the certificate's issuer.
-        stage: tls
+        if: {state: tls-fails}
       - cause: The client's clock is wrong.
         check: run `date -u`.
       - cause: The device slept or changed networks, in which case it recovers within a minute.
     steps:
-      - do: Check the issuer and dates of the server's certificate.
+      - check: Check the issuer and dates of the server's certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
-        stage: tls
-      - do: >-
+        for: tls-fails
+      - repair: >-
           If it has expired, renew it. If a proxy or antivirus product issued it, exempt the address from TLS
           inspection.
-        stage: tls
+        for: tls-fails
 
   - id: connect-timed-out-in-c-client
     summary: connection attempt timed out
@@ -308,13 +309,14 @@ reasons:
     causes:
       - cause: A firewall is dropping the packets, or the address is unreachable from the client.
         check: run `nc -vz HOST PORT`.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The peer is overloaded, or the network is very slow.
     steps:
-      - do: Check that the address and port are reachable.
+      - check: Check that the address and port are reachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
-        stage: connect
-      - do: If they are not, open the port in the firewalls on the path or correct the peer's advertised address.
+        for: connect-fails
+      - repair: If they are not, open the port in the firewalls on the path or correct the peer's advertised address.
         warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.
-        stage: connect
+        for: connect-fails
+        risky: true # REVIEW

@@ -5,6 +5,7 @@ version: 1
 recipes:
   - id: recipe-compare-clusters
     title: Back up both controllers and compare their data
+    purpose: repair
     summary: Find out what exists on only one of two controllers, to choose which one's data to keep.
     clustered: true
     requires:
@@ -63,6 +64,7 @@ recipes:
 
   - id: recipe-confirm-repair
     title: Confirm a repair from the new logs
+    purpose: repair
     steps:
       - do: >-
           Export each controller's log again into a new directory, `after/`, next to the old logs, and confirm that the

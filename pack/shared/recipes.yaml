@@ -29,6 +29,7 @@ version: 1
 recipes:
   - id: recipe-agent
     title: Connect to a controller that ziti agent cannot find
+    purpose: repair
     once: true
     steps:
       - do: >-
@@ -40,6 +41,7 @@ recipes:
 
   - id: recipe-after-crash
     title: Recover from a crash caused by a bug
+    purpose: repair
     steps:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
@@ -51,6 +53,7 @@ recipes:
 
   - id: recipe-copy-model
     title: Back up a running controller's database
+    purpose: repair
     requires:
       - For a cluster member in Kubernetes, add `--app-addr tcp:127.0.0.1:10001` to `ziti agent`, or `--tcp-addr 127.0.0.1:10001` before 1.6.8.
     steps:
@@ -61,6 +64,7 @@ recipes:
 
   - id: recipe-copy-data
     title: Back up all of a controller's data
+    purpose: repair
     summary: >-
       Take an online database snapshot and, optionally, an offline copy from which the whole node can be restored.
     requires:
@@ -96,6 +100,7 @@ recipes:
 
   - id: recipe-move-data
     title: Move a stopped controller's data aside
+    purpose: repair
     requires:
       - Confirm that the controller is stopped.
     steps:
@@ -110,6 +115,7 @@ recipes:
 
   - id: recipe-start-empty
     title: Start a controller without letting it bootstrap a cluster
+    purpose: repair
     steps:
       - do: Comment out any `db:` line in the configuration, because an empty controller bootstraps a cluster from it.
         command: '@unset-db'
@@ -143,6 +149,7 @@ recipes:
 
   - id: recipe-fresh-data
     title: Reset a controller that is not a cluster member and add it
+    purpose: repair
     summary: >-
       Stop the controller, move its data aside, start it uninitialized and add it to the cluster, which sends it the
       current data. Anything that exists only on this controller will be lost.
@@ -164,6 +171,7 @@ recipes:
 
   - id: recipe-start-fresh
     title: Reset a stopped, non-member controller and add it to the cluster
+    purpose: repair
     summary: >-
       Move the controller's data aside, start it uninitialized and add it to the cluster, which sends it the current
       data.
@@ -228,6 +236,7 @@ recipes:
 
   - id: recipe-reset-in-place
     title: Reset a member whose vote the cluster needs
+    purpose: repair
     summary: >-
       Reset a voter without removing it, which takes a leader. Once empty, it votes for another member and receives that
       member's data. Anything that exists only on this controller will be lost.
@@ -239,6 +248,7 @@ recipes:
 
   - id: recipe-add-member
     title: Add an uninitialized controller to a cluster
+    purpose: repair
     summary: Add the controller from an existing member, which sends it the current data.
     requires:
       - >-
@@ -259,6 +269,7 @@ recipes:
 
   - id: recipe-move-member
     title: Give a cluster member a new address
+    purpose: repair
     summary: >-
       Add the member again at its new address while another member leads. It keeps its data and its voter status.
       Afterward, the member list shows it once, as connected.
@@ -281,6 +292,7 @@ recipes:
 
   - id: recipe-rejoin-node
     title: Reset a cluster member and rejoin it
+    purpose: repair
     summary: >-
       Remove the controller from the cluster, move its data aside, start it uninitialized and add it back. It then
       receives the current data from the leader. Anything that exists only on this controller will be lost.
@@ -314,6 +326,7 @@ recipes:
 
   - id: recipe-restore-cluster
     title: Restore a backup to a cluster that has a leader
+    purpose: repair
     summary: Restore the backup on the leader, which replaces the data on every member and restarts each one.
     requires:
       - >-
@@ -360,6 +373,7 @@ recipes:
 
   - id: recipe-fetch-copy
     title: Copy a database backup out of a container
+    purpose: repair
     steps:
       - do: If the backup is in the controller's volume, where `snapshot-db` writes it, copy it out to a new file.
         command: 'test ! -e "${COPY:?the path of the backup on this host}" && @copy-out "${SNAPSHOT:?the full path that snapshot-db printed}" "$COPY" && ls -l "$COPY"'
@@ -368,6 +382,7 @@ recipes:
 
   - id: recipe-place-copy
     title: Stage a database backup for a restore
+    purpose: repair
     steps:
       - do: Confirm that the backup is from this cluster and from the running version or an older one.
         warning: >-
@@ -395,6 +410,7 @@ recipes:
 
   - id: recipe-test-changes
     title: Verify that writes persist after a restore
+    purpose: repair
     steps:
       - do: Create a test identity and confirm that it is listed.
         command: ziti edge create identity restore-test; ziti edge list identities 'name="restore-test"'
@@ -407,6 +423,7 @@ recipes:
 
   - id: recipe-restore-alone
     title: Restore a backup when no cluster member is usable
+    purpose: repair
     summary: >-
       Stop every member, reset one controller and restore the backup to it, which creates a cluster of one. Afterward,
       add each of the others with `zlog rules show recipe-fresh-data`.
@@ -540,6 +557,7 @@ recipes:
 
   - id: recipe-recover-without-quorum
     title: Recover a cluster that has permanently lost quorum
+    purpose: repair
     summary: >-
       Rebuild the cluster from the surviving member that has the newest data, then reset the other controllers and add
       them back.
@@ -595,6 +613,7 @@ recipes:
 
   - id: recipe-model-from-snapshot
     title: Recover a single controller's database from a Raft snapshot
+    purpose: repair
     summary: >-
       Replace a lost ctrl-ha.db with the newest Raft snapshot. The controller then replays the Raft log from that point.
     requires:
@@ -623,6 +642,7 @@ recipes:
 
   - id: recipe-start
     title: Start a controller after a failed startup
+    purpose: repair
     steps:
       - do: Start the controller and confirm that it stays up.
         command: '@restart ziti-controller; sleep 10; @status ziti-controller'
@@ -633,6 +653,7 @@ recipes:
 
   - id: recipe-restart-each
     title: Perform a rolling restart of a cluster
+    purpose: repair
     summary: Restart one controller at a time so that the cluster keeps quorum.
     prepare:
       - do: Confirm that every voter is connected. With fewer than three voters, writes fail during each restart.
@@ -651,6 +672,7 @@ recipes:
 
   - id: recipe-renew-certificates
     title: Renew the certificates that a controller's installation issued
+    purpose: repair
     summary: Let the package, the image or cert-manager reissue the server and client certificates.
     steps:
       - do: Check that the renewal service exists. A package upgraded from 1.x has none, and has stopped renewing.
@@ -709,6 +731,7 @@ recipes:
 
   - id: recipe-keep-certificates
     title: Keep automatic renewal from overwriting a controller's certificates
+    purpose: repair
     once: true
     steps:
       - do: >-
@@ -723,6 +746,7 @@ recipes:
 
   - id: recipe-controller-certificate
     title: Reissue a controller's certificates
+    purpose: repair
     summary: Issue new server and client certificates, install them and restart the controller.
     requires:
       - With Helm, cert-manager owns the certificates, so use `zlog rules show recipe-renew-certificates` instead.
@@ -768,6 +792,7 @@ recipes:
 
   - id: recipe-enrol-router
     title: Re-enroll a router
+    purpose: repair
     summary: >-
       Issue a new enrollment token and use it to replace the certificates of the router, which keeps its ID and
       policies.
@@ -799,6 +824,7 @@ recipes:
 
   - id: recipe-remove-debug-admin
     title: Remove the debug administrator after regaining access
+    purpose: repair
     steps:
       - do: >-
           If you added a debug administrator, start the controller, log in with it and reset the original
@@ -810,8 +836,32 @@ recipes:
 
   - id: recipe-unknown-error
     title: Investigate an error that matches no known problem
+    purpose: investigate
     steps:
       - do: Read the lines before the first occurrence, and the other components' logs from the same time.
       - do: >-
           Search for the error text at {tracker|https://github.com/openziti/ziti/issues} and
           https://openziti.discourse.group.
+
+  - id: recipe-confirm-fix # ends the plan of an ongoing incident whose rule has no confirmation
+    title: Confirm a fix
+    steps:
+      - confirm: Confirm that the cluster has a leader, and that every member is connected to it.
+        command: '@cluster list'
+        run-on: the leader
+        if: {known: cluster}
+      - confirm: Confirm that dials to {services} work. zlog then reports this finding as resolved on fresh logs.
+        if: {known: services}
+      - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
+        if: {known: files}
+      - confirm: >-
+          Confirm that the error has stopped. Save this run with `-o json=before.json`, and pass `--after before.json`
+          with fresh logs.
+        if: {unknown: [cluster, services, files]}
+
+  - id: recipe-find-past-cause # is the plan of a resolved incident whose rule has nothing to investigate or prevent
+    title: Find the cause of a resolved incident
+    steps:
+      - investigate: Find out what changed when the failures began, and what ended them.
+        command: sudo journalctl -S '{start|the start time}' -U '{end|the end time}'
+        run-on: '{place|the affected host}'

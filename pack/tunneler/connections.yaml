@@ -14,7 +14,8 @@ signatures:
     retried: {subject: [service]}
     meaning: An intercepted connection could not reach {service|its service}.
     causes:
-      - cause: >-
+      - id: context-deadline-exceeded
+        cause: >-
           The dial exceeded `dialOptions.connectTimeoutSeconds` in the service's intercept.v1 config, or its default.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [context deadline exceeded]}
@@ -23,10 +24,12 @@ signatures:
         if: {text: ['dial failed: service … has no terminators']}
       - cause: The hosting application cannot reach the backend server; its log gives the reason.
         if: {text: ['dial failed: exceeded maximum … retries creating circuit … rejected by application']}
-      - cause: None of the identity's edge routers is reachable.
+      - id: no-edge-routers
+        cause: None of the identity's edge routers is reachable.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [no edge routers connected in time]}
-      - cause: The identity has no Dial policy for the service.
+      - id: service-not-found
+        cause: The identity has no Dial policy for the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         if: {text: [service '…' not found]}
       - cause: The router has not connected to any controller since startup.
@@ -34,29 +37,34 @@ signatures:
         if: {text: ['no controller available, cannot create circuit']}
       - cause: The controller did not respond to the router in time.
         if: {text: [timeout waiting for message reply]}
+      - {id: no-terminators, if: {text: [has no terminators]}}
+      - {id: rejected-by-application, if: {text: [rejected by application]}}
+      - {id: no-controller-available, if: {text: [no controller available]}}
     steps:
-      - do: Look up `connectTimeoutSeconds` for the service.
+      - check: Look up `connectTimeoutSeconds` for the service.
         command: ziti edge list service configs {service} -j
-        if: {text: [context deadline exceeded]}
-      - do: >-
+        for: context-deadline-exceeded
+      - repair: >-
           If it is 0 and a router intercepts the service, remove it, because 0 fails every dial there. `ziti tunnel`
           treats 0 as 15 seconds.
-        if: {text: [context deadline exceeded]}
-      - do: Start the tunneler or application that hosts the service, and check that it has a Bind policy.
-        if: {text: [has no terminators]}
-      - do: Find the backend error in the hosting application's log, and start the server or correct the host config.
-        if: {text: [rejected by application]}
-      - do: Start one of the identity's edge routers, or make its advertised address reachable from this host.
-        if: {text: [no edge routers connected in time]}
-      - do: Add the identity to a Dial policy for the service.
+        for: context-deadline-exceeded
+      - repair: Start the tunneler or application that hosts the service, and check that it has a Bind policy.
+        for: no-terminators
+      - repair: >-
+          Find the backend error in the hosting application's log, and start the server or correct the host config.
+        for: rejected-by-application
+      - repair: Start one of the identity's edge routers, or make its advertised address reachable from this host.
+        for: no-edge-routers
+      - repair: Add the identity to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        if: {text: [service '…' not found]}
-      - do: Start the controller, or restore the router's connection to it.
-        if: {text: [no controller available]}
-      - do: Check that the service has terminators, and that their hosts respond.
+        for: service-not-found
+        risky: true # REVIEW
+      - repair: Start the controller, or restore the router's connection to it.
+        for: no-controller-available
+      - check: Check that the service has terminators, and that their hosts respond.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: Check the identity's permissions and routers for the service.
+      - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
     see-also: >-
       `[c/…]` in the error is the `circuitId` used in controller and router logs. A router's built-in tunneler logs
@@ -82,32 +90,35 @@ signatures:
           port 53.
         check: run `sudo ss -lunp 'sport = :PORT'`.
         if: {text: [address already in use]}
-      - cause: The tunneler ran out of file descriptors; each UDP flow holds one for several minutes.
+      - id: too-many-open
+        cause: The tunneler ran out of file descriptors; each UDP flow holds one for several minutes.
         check: run `grep 'open files' /proc/PID/limits`.
         if: {text: [too many open files]}
-      - cause: The service was removed or changed.
+      - id: use-closed-network
+        cause: The service was removed or changed.
         check: '`stopping UDP read loop` precedes the error.'
         if: {text: [use of closed network connection]}
-      - cause: The kernel delivered the packet without its original IPv4 destination.
+      - id: original-destination
+        cause: The kernel delivered the packet without its original IPv4 destination.
         if: {text: [original destination]}
     steps:
-      - do: If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
-        if: {text: [original destination]}
-      - do: Find the process that has bound the service's port on all addresses.
+      - repair: If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
+        for: original-destination
+      - check: Find the process that has bound the service's port on all addresses.
         command: '@show-port {.port}'
         run-on: the tunneler's host
-        if: {not-text: [too many open files, use of closed network connection, original destination]}
-      - do: Bind that process to a specific address.
+        for: not too-many-open or use-closed-network or original-destination
+      - repair: Bind that process to a specific address.
         run-on: the tunneler's host
         warning: clients that reach it through the host's other addresses will lose access.
-        if: {not-text: [too many open files, use of closed network connection, original destination]}
-      - do: >-
+        for: not too-many-open or use-closed-network or original-destination
+      - prevent: >-
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
           restart the tunneler. Otherwise, look for a leak.
         command: 'sudo systemctl edit ziti-router && @restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        if: {text: [too many open files]}
+        for: too-many-open
 
   - id: tunnel-udp-packets-dropped
     title: 'Tunneler dropped UDP packets: read buffer full'
@@ -127,7 +138,7 @@ signatures:
       - cause: The dial got no response, or the application sends faster than the network can carry.
         check: look for `tunnel failed` with the same address in `src`.
     steps:
-      - do: If the drops persist, look for `tunnel failed` with the sender's address in `src`, and fix that error.
+      - check: If the drops persist, look for `tunnel failed` with the sender's address in `src`, and fix that error.
         command: "@log ziti-router | grep 'tunnel failed'"
         run-on: the tunneler's host (paths are for a packaged router)
 
@@ -148,10 +159,10 @@ signatures:
       - cause: Queries are looping because the upstream is the tunneler itself or forwards back to it.
         check: compare `dnsUpstream` with `resolver` and `resolvectl dns`.
     steps:
-      - do: Query the upstream server directly.
+      - check: Query the upstream server directly.
         command: dig @{.server} example.com
         run-on: the tunneler's host
-      - do: >-
+      - repair: >-
           Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
           host, then restart the tunneler.
         command: '@restart ziti-router'
@@ -175,16 +186,16 @@ signatures:
           run `ziti edge list config-type configs intercept.v1 'limit none' -j`, then `ziti edge list config services
           CONFIG`.
     steps:
-      - do: Find the configs that share the wildcard domain.
+      - check: Find the configs that share the wildcard domain.
         command: ziti edge list config-type configs intercept.v1 'limit none' -j
-      - do: List the services that use each config.
+      - check: List the services that use each config.
         command: ziti edge list config services {.config|the config name}
-      - do: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
+      - repair: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: >-
           the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config,
           so back it up first with `ziti edge show config CONFIG > CONFIG.json`.
-      - do: Restart every tunneler that logged this message to register the wildcard again.
+      - repair: Restart every tunneler that logged this message to register the wildcard again.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -217,7 +228,7 @@ signatures:
         check: run `ziti edge list services 'name="SERVICE"'`.
       - cause: The tunneler is shutting down, which removes all services at once.
     steps:
-      - do: If the service is not re-added, check the identity's access to it.
+      - check: If the service is not re-added, check the identity's access to it.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
 
   - id: service-settings-not-readable
@@ -237,9 +248,9 @@ signatures:
         check: run `ziti edge list service configs SERVICE -j`.
       - cause: The config was written for a newer tunneler version.
     steps:
-      - do: Inspect the field named in the message.
+      - check: Inspect the field named in the message.
         command: ziti edge list service configs {service} -j
-      - do: Correct the value in the config.
+      - repair: Correct the value in the config.
         warning: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
 
   - id: story-tunnel-stopped
@@ -278,7 +289,7 @@ signatures:
         check: run `sudo iptables -t mangle -S NF-INTERCEPT`.
         if: {text: ['does a matching rule exist in that chain?']}
     steps:
-      - do: >-
+      - repair: >-
           If other services on the same IP address stopped working, restart the tunneler. In 0.33 and later, removing
           one service also removes a shared address.
         command: '@restart ziti-router'
@@ -306,17 +317,17 @@ signatures:
       - cause: Something else, such as a firewall reload, had already removed the rules.
         check: run `sudo iptables -t mangle -S`.
     steps:
-      - do: Check for a second tunneler.
+      - check: Check for a second tunneler.
         command: ps -C ziti -o pid,args
         run-on: the tunneler's host
-      - do: If one is running, restart it to restore its rules.
+      - repair: If one is running, restart it to restore its rules.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-      - do: If none is running and you need the intercepted addresses back, list the leftover rules and addresses.
+      - check: If none is running and you need the intercepted addresses back, list the leftover rules and addresses.
         command: sudo iptables -t mangle -S NF-INTERCEPT; ip addr show lo
         run-on: the tunneler's host
-      - do: Start and stop the tunneler once more, which usually removes them.
+      - repair: Start and stop the tunneler once more, which usually removes them.
         command: '@start ziti-router && sleep 20 && @stop ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: >-
@@ -342,14 +353,14 @@ signatures:
       - cause: The tunneler could not fetch its identity from the controller.
         check: look for controller errors at the same time.
     steps:
-      - do: Inspect `sourceIp` and `dialOptions.identity` in the service's `intercept.v1` config.
+      - check: Inspect `sourceIp` and `dialOptions.identity` in the service's `intercept.v1` config.
         command: ziti edge list service configs {serviceId} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the template and apply the file; tunnelers pick up the change automatically.
+      - repair: Correct the template and apply the file; tunnelers pick up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
-      - do: If the template is correct and the controller was unreachable, restart the tunneler.
+      - repair: If the template is correct and the controller was unreachable, restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

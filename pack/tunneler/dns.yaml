@@ -21,12 +21,14 @@ signatures:
       - {after: [router-hosts-only], within: 1m}
     meaning: The router runs without DNS until it is restarted, so in `tproxy` mode it cannot intercept hostnames.
     causes:
-      - cause: >-
+      - id: address-already-in
+        cause: >-
           Another process, such as dnsmasq, named or a second tunneler, is using port 53. The systemd-resolved stub on
           127.0.0.53 does not conflict with 127.0.0.1.
         check: run `sudo ss -lunp 'sport = :53'`.
         if: {text: [address already in use]}
-      - cause: >-
+      - id: permission-denied
+        cause: >-
           The router is missing CAP_NET_BIND_SERVICE, which the Linux package grants only when the router's or
           controller's port is below 1024.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
@@ -37,39 +39,41 @@ signatures:
       - cause: In 2.1, a `resolver` list also binds the default 127.0.0.1:53, and one failed address stops all of them.
         check: run `sudo ss -lunp 'sport = :53'`.
         if: {versions: '>=2.1'}
-      - cause: A resolver or upstream DNS setting is invalid.
+      - id: invalid-resolver-configuration
+        cause: A resolver or upstream DNS setting is invalid.
         if: {text: [invalid resolver configuration, failed to parse resolver configuration, invalid dns upstream mode, unsupported upstream DNS scheme]}
     steps:
-      - do: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
+      - check: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
         command: '@read-config ziti-router | grep -A 4 "binding: *tunnel"'
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: Correct the setting that the error names. `resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
+      - repair: Correct the setting that the error names. `resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
         run-on: the tunneler's host
-        if: {text: [invalid resolver configuration, failed to parse resolver configuration, invalid dns upstream mode, unsupported upstream DNS scheme]}
-      - do: Find the process that is using port 53.
+        for: invalid-resolver-configuration
+      - check: Find the process that is using port 53.
         command: '@show-port 53'
         run-on: the tunneler's host
-        if: {text: [address already in use]}
-      - do: Move that process to a different address or port.
+        for: address-already-in
+      - repair: Move that process to a different address or port.
         run-on: the tunneler's host
         warning: if it is the host's DNS server, do not simply stop it; name resolution fails while it is down.
-        if: {text: [address already in use]}
-      - do: >-
+        for: address-already-in
+      - repair: >-
           If the default address cannot be used, set `resolver: udp://ADDRESS:53` to another local address, and list
           it ahead of the host's other DNS servers.
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
-      - do: >-
+      - repair: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`, leaving the other lines
           unchanged.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-        if: {text: [permission denied]}
-      - do: Restart the router, which does not retry automatically.
-        always: true
+        for: permission-denied
+        risky: true # REVIEW
+      - repair: Restart the router, which does not retry automatically.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: any
     see-also: >-
       The router then repeatedly logs `dummy resolver does not store hostname/ip mappings`. An empty `resolver` in
       `tproxy` mode crashes the process at the first intercepted name or connection. `ziti tunnel` exits instead of
@@ -106,13 +110,13 @@ signatures:
       - cause: The DNS resolver failed to start, and the reason was logged only once.
         check: search for `failed to start DNS resolver. using dummy resolver`.
     steps:
-      - do: Find the resolver's startup error.
+      - investigate: Find the resolver's startup error.
         command: "@log ziti-router | grep 'failed to start DNS resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: Fix that error, which is usually a conflict on port 53.
+      - repair: Fix that error, which is usually a conflict on port 53.
         command: '@show-port 53'
         run-on: the tunneler's host
-      - do: Restart the router.
+      - repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -138,28 +142,30 @@ signatures:
       - cause: The container sends its queries to the container engine's DNS server.
         check: run `cat /etc/resolv.conf`.
         confirmed-by: [127.0.0.11:53]
+      - {id: 127-0-0, if: {text: ['127.0.0.11:53']}}
+      - {id: 127-0-0-11, if: {text: ['127.0.0.11:53', '127.0.0.53:53']}}
     steps:
-      - do: >-
+      - repair: >-
           Recreate the container with `--dns 127.0.0.1 --dns SERVER` (`dns` in Compose), where SERVER is your usual DNS
           server.
         warning: without SERVER, the controller's name may not resolve. Files that are not in a volume are lost.
-        if: {text: [127.0.0.11:53]}
-      - do: >-
+        for: 127-0-0
+      - repair: >-
           Ignore this on Windows and macOS, and in `host` or `proxy` mode. Only `tproxy` mode on Linux needs the
           resolver.
-        if: {not-text: [127.0.0.11:53, 127.0.0.53:53]}
-      - do: >-
+        for: not 127-0-0-11
+      - repair: >-
           Make the tunneler's address, 127.0.0.1 by default, the first DNS server: `DNS=` in
           /etc/systemd/resolved.conf, or else the first `nameserver` in /etc/resolv.conf.
         warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
-      - do: If you use systemd-resolved, restart it.
+      - repair: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
         warning: DNS is briefly unavailable on the whole host.
-      - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
+      - check: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host
-      - do: >-
+      - repair: >-
           To forward other names through the tunneler, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a URL
           such as `udp://HOST:53`, and restart it.
         command: '@restart ziti-router'
@@ -180,21 +186,23 @@ signatures:
       - 'failed to add host/ip mapping to resolver: %s -> %s' # tunnel/intercept/iputils.go
     capture: [error]
     meaning: The tunneler could not write to the file of its `file://` resolver, so the hostname does not resolve.
+    causes:
+      - {id: read-only-file, if: {text: [read-only file system]}}
     steps:
-      - do: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
+      - repair: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
         run-on: the tunneler's host
-        if: {not-text: [read-only file system]}
-      - do: >-
+        for: not read-only-file
+      - repair: >-
           Make the file writable by the tunneler's user only, and add it to `ReadWritePaths=` under `[Service]`. In a
           container, mount it read-write.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-        if: {text: [read-only file system]}
-      - do: Restart the tunneler.
-        always: true
+        for: read-only-file
+      - repair: Restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: any
     samples:
       match:
         - '{"error":"open /etc/hosts: permission denied","level":"error","msg":"failed to add host/ip mapping to resolver: wiki.ziti -> 100.64.0.2"}'
@@ -210,7 +218,7 @@ signatures:
     harmless-note: This is expected in containers and on hosts without systemd-resolved.
     meaning: Cached answers for service hostnames stay until their TTL of one minute expires.
     steps:
-      - do: If a service hostname resolves to an old address after a restart, wait a minute.
+      - repair: If a service hostname resolves to an old address after a restart, wait a minute.
     samples:
       match:
         - '{"error":"exit status 1","level":"warning","msg":"unable to flush dns caches, consider adding a dns flush to your restart process"}'
@@ -229,11 +237,11 @@ signatures:
     causes:
       - cause: The prefix length is missing or is written as a netmask, such as 255.192.0.0.
     steps:
-      - do: >-
+      - repair: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to a CIDR such as
           `100.64.0.1/10`, or remove it.
         run-on: the tunneler's host
-      - do: Start the tunneler.
+      - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
     see-also: >-
@@ -255,10 +263,10 @@ signatures:
       - cause: The range overlaps a real network.
         check: '`ip route get ADDRESS` shows `local` and `dev lo`.'
     steps:
-      - do: If a real host in this range is unreachable, check whether its route shows `local` and `dev lo`.
+      - check: If a real host in this range is unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}
         run-on: the tunneler's host
-      - do: >-
+      - repair: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to an unused
           range, then restart the tunneler.
         command: '@restart ziti-router'

@@ -19,14 +19,14 @@ signatures:
         check: run `ziti edge list service configs SERVICE`.
       - cause: An SDK application hosts the service, so no config is needed.
     steps:
-      - do: If this tunneler should host the service, list the service's configs.
+      - check: If this tunneler should host the service, list the service's configs.
         command: ziti edge list service configs {serviceId}
-      - do: Create a `host.v1` config from a file that gives the backend's protocol, address and port.
+      - repair: Create a `host.v1` config from a file that gives the backend's protocol, address and port.
         command: ziti edge create config {.config-name|a name for the config} host.v1 -f {.file|the JSON file}
-      - do: Attach the config to the service; the tunneler picks it up automatically.
+      - repair: Attach the config to the service; the tunneler picks it up automatically.
         command: ziti edge update service {serviceId} --configs {.old-config|the current configs of the service},{.config-name|the name of the new config}
         warning: this replaces the service's config list. Include every existing config, or clients will lose access.
-      - do: >-
+      - check: >-
           If this identity should not host the service, find the policy that grants it Bind permission, and change
           that policy or the identity's role attributes.
         command: ziti edge list identity service-policies {.identity}
@@ -55,20 +55,23 @@ signatures:
         if: {text: [failed to parse allowed source address]}
       - cause: This option is supported only on Linux.
         if: {text: [not implemented on this operating system]}
+      - {id: operation-not-permitted, if: {text: [operation not permitted]}}
     steps:
-      - do: >-
+      - repair: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
           root` and `cap_add: [NET_ADMIN]`; run `ziti tunnel` as root.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         warning: the addresses then become local, so this host can no longer reach real machines that have them.
-        if: {text: [operation not permitted]}
-      - do: Restart the tunneler.
+        for: operation-not-permitted
+        risky: true # REVIEW
+      - repair: Restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        if: {text: [operation not permitted]}
-      - do: Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
+        for: operation-not-permitted
+      - repair: >-
+          Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
         command: ziti edge list service configs {.service} -j
         warning: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
     see-also: >-
@@ -105,11 +108,11 @@ signatures:
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [failed to setup options]}
     steps:
-      - do: Inspect the service's host config.
+      - check: Inspect the service's host config.
         command: ziti edge list service configs {.service} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the file and apply it; the tunneler picks up the change automatically.
+      - repair: Correct the file and apply it; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
     see-also: >-
@@ -131,11 +134,11 @@ signatures:
       - cause: The rule translates from IPv6 to IPv4.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Inspect `forwardAddressTranslations` in the service's `host.v1` config.
+      - check: Inspect `forwardAddressTranslations` in the service's `host.v1` config.
         command: ziti edge list service configs {.service} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the rule and apply the file; the tunneler picks up the change automatically.
+      - repair: Correct the rule and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
     see-also: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
@@ -156,13 +159,13 @@ signatures:
       - cause: The controller was unreachable or rejected authentication at startup.
         check: read the preceding five minutes of the log.
     steps:
-      - do: Check that the controller is reachable.
+      - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the tunneler's host
-        stage: connect
-      - do: Check whether the service has a terminator now.
+        for: connect-fails
+      - check: Check whether the service has a terminator now.
         command: ziti edge list service terminators '{service}'
-      - do: If it has none, restart `ziti tunnel` once the controller responds.
+      - repair: If it has none, restart `ziti tunnel` once the controller responds.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.
 
@@ -183,12 +186,13 @@ signatures:
       - cause: The API session was lost, or authentication failed.
         check: look for authentication errors nearby.
     steps:
-      - do: 'Check that the identity has `Bind: Y` for the service.'
+      - check: 'Check that the identity has `Bind: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
-      - do: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
+      - repair: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
         command: ziti edge create service-policy {.policy|a name for the policy} Bind --identity-roles @{.identity} --service-roles @{service}
         warning: verify the identity first, because it will receive the service's traffic.
-      - do: Restart `ziti tunnel` to retry the bind.
+        risky: true # REVIEW
+      - repair: Restart `ziti tunnel` to retry the bind.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.
     see-also: Each failure is logged twice.
@@ -215,11 +219,11 @@ signatures:
       - cause: A health check has an invalid value, such as a malformed `url`.
         if: {not-text: [invalid health check action, invalid action]}
     steps:
-      - do: Inspect `portChecks` and `httpChecks` in the service's host config.
+      - check: Inspect `portChecks` and `httpChecks` in the service's host config.
         command: ziti edge list service configs '{service}' -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the check and apply the file; the tunneler picks up the change automatically.
+      - repair: Correct the check and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
     see-also: >-
@@ -245,14 +249,13 @@ signatures:
       - cause: The health check has the wrong address or expected response.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Test the connection to the backend server.
+      - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
-        stage: connect
-      - do: Start the backend server, or restore connectivity to it.
-        assumes: server-down
-        stage: connect
-      - do: If the backend is healthy, correct the health check in the service's host config.
+        for: connect-fails
+      - repair: Start the backend server, or restore connectivity to it.
+        for: [connect-fails, server-down]
+      - repair: If the backend is healthy, correct the health check in the service's host config.
         command: ziti edge list service configs {.service} -j
     see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
@@ -276,9 +279,9 @@ signatures:
       - cause: The connection to the edge router or controller was down.
         check: look for connection errors nearby.
     steps:
-      - do: Wait a few minutes for the next health check, then review the terminator's cost and precedence.
+      - repair: Wait a few minutes for the next health check, then review the terminator's cost and precedence.
         command: ziti edge list service terminators '{service}'
-      - do: If they are still wrong, restart the hosting tunneler.
+      - repair: If they are still wrong, restart the hosting tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -297,11 +300,11 @@ signatures:
       - cause: The entry has the form `*domain` instead of `*` or `*.domain`.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Inspect `allowedAddresses` in the service's host config.
+      - check: Inspect `allowedAddresses` in the service's host config.
         command: ziti edge list service configs {.service} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Correct the entry and apply the file; the tunneler picks up the change automatically.
+      - repair: Correct the entry and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
     see-also: Other invalid entries, such as 10.0.0.0/33, are silently treated as hostnames.
@@ -326,29 +329,31 @@ signatures:
       - cause: The intercept config covers more than the host config allows.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [is not in allowed addresses, port ranges, protocols]}
-      - cause: The host config forwards the client's destination, but the client did not provide one.
+      - id: required-but-not
+        cause: The host config forwards the client's destination, but the client did not provide one.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [required but not provided]}
-      - cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
+      - id: bind-cannot-assign
+        cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: ['bind: cannot assign requested address']}
+      - {id: not-in-allowed, if: {text: [is not in allowed, cannot assign requested address]}}
     steps:
-      - do: >-
+      - repair: >-
           Add the client's source address to `allowedSourceAddresses`, or remove `sourceIp` from the intercept config.
         warning: >-
           allowed source addresses become local on this host, which can then no longer reach real machines that have
           them.
-        if: {text: ['bind: cannot assign requested address']}
-      - do: Test the connection to the backend server.
+        for: bind-cannot-assign
+        risky: true # REVIEW
+      - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
-        stage: connect
-        if: {not-text: [is not in allowed, required but not provided, cannot assign requested address]}
-      - do: If the test fails, start the server, or fix the firewall or DNS.
-        assumes: server-down
-        stage: connect
-        if: {not-text: [is not in allowed, required but not provided, cannot assign requested address]}
-      - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
+        for: [not required-but-not or not-in-allowed, connect-fails]
+      - repair: If the test fails, start the server, or fix the firewall or DNS.
+        for: [not required-but-not or not-in-allowed, connect-fails, server-down]
+      - check: >-
+          Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
         command: ziti edge list service configs '{service}' -j
     see-also: The client receives the same error after `failed to establish connection with terminator address`.
 
@@ -367,7 +372,7 @@ signatures:
       - cause: The backend took longer to accept than the router waits, which is at most 5 seconds.
         check: time a direct connection to the backend.
     steps:
-      - do: If it is frequent, check whether the backend is slow to accept; a longer client timeout does not help.
+      - check: If it is frequent, check whether the backend is slow to accept; a longer client timeout does not help.
     samples:
       match: ['{"error":"connection closed","level":"error","msg":"complete accept success failed","service":"wiki"}']
 
@@ -386,5 +391,5 @@ signatures:
       - cause: The identity has no Dial permission or no edge router for the service.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: If connections fail, check the identity's permissions and routers for the service.
+      - check: If connections fail, check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q

@@ -16,7 +16,8 @@ signatures:
       - {when: {text: can not intercept services in host mode}}
     meaning: The intercept was not fully set up, so local applications cannot reach the service.
     causes:
-      - cause: The tunneler runs in `host` mode.
+      - id: can-not-intercept
+        cause: The tunneler runs in `host` mode.
         check: see `tunnel-host-mode-does-not-intercept`.
         if: {text: [can not intercept services in host mode]}
       - cause: The tunneler could not open a local listener for the service.
@@ -29,13 +30,13 @@ signatures:
         check: see `tunnel-proxy-port-not-opened`.
         if: {text: [unable to proxy service]}
     steps:
-      - do: >-
+      - repair: >-
           Run the tunneler in `tproxy` mode, or remove its identity from the service's Dial policy if it should only
           host.
         warning: without CAP_NET_ADMIN, a `tproxy` router fails to start, taking its links and clients down.
-        if: {text: [can not intercept services in host mode]}
-      - do: Fix the error at the end of the message.
-      - do: Inspect the service's configs.
+        for: can-not-intercept
+      - repair: Fix the error at the end of the message.
+      - check: Inspect the service's configs.
         command: ziti edge list service configs {serviceId} -j
     see-also: A router's built-in tunneler logs the same message.
 
@@ -62,14 +63,14 @@ signatures:
       - cause: The kernel has no TPROXY target, in which case no services are intercepted.
         check: run `sudo modprobe xt_TPROXY` on the host, not in a container.
     steps:
-      - do: Check that the NF-INTERCEPT chain exists and has a rule for the address.
+      - check: Check that the NF-INTERCEPT chain exists and has a rule for the address.
         command: sudo iptables -t mangle -S NF-INTERCEPT
         run-on: the tunneler's host
-      - do: If it does not, restart the tunneler to recreate the rules.
+      - repair: If it does not, restart the tunneler to recreate the rules.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-      - do: If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address.
+      - repair: If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address.
     see-also: >-
       `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The lost chain
       (openziti/ziti#1073) is fixed in 0.27.9. If two services share a hostname, a rule can be missing without this
@@ -96,12 +97,12 @@ signatures:
       - cause: The intercept is too broad, such as a subnet that contains a controller or router.
         check: '`ip route get ADDRESS` shows `local` and `dev lo`.'
     steps:
-      - do: If an unrelated host has become unreachable, check whether its route shows `local` and `dev lo`.
+      - check: If an unrelated host has become unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}
         run-on: the tunneler's host
-      - do: Export the service's `intercept.v1` config to a file.
+      - repair: Export the service's `intercept.v1` config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: Narrow its addresses and apply the file.
+      - repair: Narrow its addresses and apply the file.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
@@ -120,10 +121,10 @@ signatures:
       - cause: The firewall's INPUT chain drops traffic by default.
         check: run `sudo iptables -S INPUT`.
     steps:
-      - do: If LAN clients cannot connect through this gateway, check the INPUT chain's policy.
+      - check: If LAN clients cannot connect through this gateway, check the INPUT chain's policy.
         command: sudo iptables -S INPUT
         run-on: the tunneler's host
-      - do: >-
+      - repair: >-
           Set `lanIf` (`--lanIf` for `ziti tunnel tproxy`) to the LAN interface and restart, so that the tunneler
           allows the service addresses.
         command: '@restart ziti-router'
@@ -151,13 +152,15 @@ signatures:
       - cause: The tunneler should intercept, but its `mode` is `host`.
         check: "look at `mode:` under `binding: tunnel` in the router's configuration."
     steps:
-      - do: >-
+      - repair: >-
           If this router should intercept traffic, first add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE`
           under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
-      - do: "Set `mode: tproxy` in the router's tunnel listener and restart it."
+        risky: true # REVIEW
+        for: any
+      - repair: "Set `mode: tproxy` in the router's tunnel listener and restart it."
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -186,13 +189,14 @@ signatures:
         check: review the tunneler's `resolver` setting.
         confirmed-by: [to hostfile resolver]
     steps:
-      - do: Compare the size of the range with the number of hostnames in use.
+      - investigate: Compare the size of the range with the number of hostnames in use.
         command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: If the range is full, enlarge `dnsSvcIpRange`. For a `file://` resolver, replace wildcards with hostnames.
+      - repair: >-
+          If the range is full, enlarge `dnsSvcIpRange`. For a `file://` resolver, replace wildcards with hostnames.
         run-on: the tunneler's host
         warning: choose an unused range; real hosts inside it become unreachable.
-      - do: If you changed the range, restart the tunneler.
+      - repair: If you changed the range, restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -222,29 +226,30 @@ signatures:
           more.
         check: compare `grep 'open files' /proc/PID/limits` with `ls /proc/PID/fd | wc -l`.
         if: {text: [too many open files]}
-      - cause: The intercept config lists neither `tcp` nor `udp`.
+      - id: no-supported-protocols
+        cause: The intercept config lists neither `tcp` nor `udp`.
         check: run `ziti edge list service configs SERVICE -j`.
         if: {text: [has no supported protocols]}
     steps:
-      - do: Check the service's capabilities and file descriptor limit.
+      - check: Check the service's capabilities and file descriptor limit.
         command: systemctl show ziti-router -p AmbientCapabilities -p LimitNOFILE
         run-on: the tunneler's host (paths are for a packaged router)
-        if: {not-text: [has no supported protocols]}
-      - do: >-
+        for: not no-supported-protocols
+      - repair: >-
           Under `[Service]`, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` or raise `LimitNOFILE`, as
           needed.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-        if: {not-text: [has no supported protocols]}
-      - do: Restart the tunneler.
-        always: true
+        for: not no-supported-protocols
+        risky: true # REVIEW
+      - repair: Restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        if: {not-text: [has no supported protocols]}
-      - do: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
+        for: [not no-supported-protocols, any]
+      - repair: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
         command: ziti edge list service configs {serviceId} -j
-        if: {text: [has no supported protocols]}
+        for: no-supported-protocols
     see-also: This error is wrapped in `failed to intercept service`.
 
   - id: tunnel-proxy-port-not-opened
@@ -265,35 +270,40 @@ signatures:
       - cause: Another process or service is using the port.
         check: run `sudo ss -ltunp 'sport = :PORT'`.
         if: {text: [address already in use]}
-      - cause: The port is below 1024, and the process is missing CAP_NET_BIND_SERVICE.
+      - id: permission-denied
+        cause: The port is below 1024, and the process is missing CAP_NET_BIND_SERVICE.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: [permission denied]}
-      - cause: The `binding` in `proxy.v1` is not an interface or IPv4 address on this host.
+      - id: unable-resolve-binding
+        cause: The `binding` in `proxy.v1` is not an interface or IPv4 address on this host.
         check: run `ip -br addr`.
         if: {text: [unable to resolve binding]}
-      - cause: The `proxy.v1` config lists a protocol other than `tcp` or `udp`.
+      - id: unexpected-proxy-protocol
+        cause: The `proxy.v1` config lists a protocol other than `tcp` or `udp`.
         if: {text: [unexpected proxy protocol]}
     steps:
-      - do: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
-        if: {text: [permission denied]}
-      - do: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
+      - repair: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
+        for: permission-denied
+        risky: true # REVIEW
+      - repair: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
         warning: anyone who can reach that address can use the service without an identity.
-        if: {text: [unable to resolve binding]}
-      - do: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
-        if: {text: [unexpected proxy protocol]}
-      - do: Find the process that is using the port.
+        for: unable-resolve-binding
+      - check: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
+        for: unexpected-proxy-protocol
+      - check: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: the tunneler's host
-      - do: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
+      - repair: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
         run-on: the tunneler's host
         warning: >-
           applications that use the old port will fail until they are updated. Do not stop another process until you
           know what depends on it.
-      - do: Restart the tunneler, unless you changed the service's config. `ziti tunnel proxy` always needs a restart.
+      - repair: >-
+          Restart the tunneler, unless you changed the service's config. `ziti tunnel proxy` always needs a restart.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        always: true
+        for: any
     see-also: >-
       Routers send this alert to the controllers as an alert event instead of logging it. `failed to intercept
       service` gives the same reason.
@@ -320,29 +330,31 @@ signatures:
       restarts.
     resolved-meaning: The listener exited on its first error, so new connections to its port hung or were refused.
     causes:
-      - cause: >-
+      - id: use-closed-network
+        cause: >-
           The tunneler closed the listener itself because the service was removed or changed, or because it is
           shutting down.
         check: look for `removing service`, `updating service` or `stopping tunnel for unavailable service` nearby.
         if: {text: [use of closed network connection]}
-      - cause: The process reached its file descriptor limit.
+      - id: too-many-open
+        cause: The process reached its file descriptor limit.
         check: compare `grep 'open files' /proc/PID/limits` with `ls /proc/PID/fd | wc -l`.
         if: {text: [too many open files]}
     steps:
-      - do: Take no action; the listener was closed intentionally.
-        if: {text: [use of closed network connection]}
-      - do: Compare the limit with the number of open descriptors.
+      - repair: Take no action; the listener was closed intentionally.
+        for: use-closed-network
+      - check: Compare the limit with the number of open descriptors.
         command: grep 'open files' /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: the tunneler's host
-        if: {text: [too many open files]}
-      - do: >-
+        for: too-many-open
+      - repair: >-
           If the load explains the count, raise `LimitNOFILE` under `[Service]`. The router package already allows
           65535.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-        if: {text: [too many open files]}
-      - do: Fix the logged error, then restart the tunneler.
+        for: too-many-open
+      - repair: Fix the logged error, then restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        if: {not-text: [use of closed network connection]}
+        for: not use-closed-network

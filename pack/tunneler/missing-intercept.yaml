@@ -46,12 +46,12 @@ diagnoses:
       rule for it. Connections to that service time out without an error.
     cause: This is a known bug (openziti/ziti#3867), fixed in OpenZiti 1.6.18, 2.0.1 and 2.1.0.
     remedy:
-      - do: Confirm that the second service has no rule.
+      - check: Confirm that the second service has no rule.
         command: sudo iptables -t mangle -S NF-INTERCEPT
         run-on: '{node}'
-      - do: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
+      - prevent: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
         warning: restarting drops all connections through this process.
-      - do: Until then, give each service a unique hostname.
+      - repair: Until then, give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
     confirm:
       - command: ziti version

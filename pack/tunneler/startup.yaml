@@ -14,36 +14,40 @@ signatures:
     capture: [error]
     meaning: The tunneler exited because it could not start its DNS resolver.
     causes:
-      - cause: Another process is using port 53 on the resolver's address, 127.0.0.1 by default.
+      - id: address-already-in
+        cause: Another process is using port 53 on the resolver's address, 127.0.0.1 by default.
         check: run `sudo ss -lunp 'sport = :53'`.
         if: {text: [address already in use]}
-      - cause: The tunneler is not running as root.
+      - id: permission-denied
+        cause: The tunneler is not running as root.
         check: run `id`.
         if: {text: [permission denied, operation not permitted]}
+      - {id: resolver-configuration, if: {text: [resolver configuration, upstream, unanswerable]}}
     steps:
-      - do: Correct the option that the error names. `--resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
-        if: {text: [resolver configuration, upstream, unanswerable]}
-      - do: Find the process that is using port 53.
+      - repair: Correct the option that the error names. `--resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
+        for: resolver-configuration
+      - check: Find the process that is using port 53.
         command: '@show-port 53'
         run-on: the tunneler's host
-        if: {text: [address already in use]}
-      - do: Run the tunneler as root.
+        for: address-already-in
+      - repair: Run the tunneler as root.
         command: sudo ziti tunnel tproxy -i {.identity}.json
         run-on: the tunneler's host
-        if: {text: [permission denied, operation not permitted]}
-      - do: >-
+        for: permission-denied
+        risky: true # REVIEW
+      - repair: >-
           If that process listens on all addresses, bind it to specific ones. Then start the tunneler with a different
           resolver address.
         command: sudo ziti tunnel tproxy -i {.identity}.json --resolver udp://127.0.0.2:53
         run-on: the tunneler's host
-        if: {text: [address already in use]}
-      - do: Make that address the host's first DNS server.
+        for: address-already-in
+      - repair: Make that address the host's first DNS server.
         run-on: the tunneler's host
         warning: >-
           a wrong entry breaks DNS for the whole host. Back up the settings, keep a second DNS server, and test with
           `getent hosts NAME` before you log out.
-        if: {text: [address already in use]}
-      - do: >-
+        for: address-already-in
+      - repair: >-
           If you do not need interception, use `ziti tunnel host` or `ziti tunnel proxy`. Neither needs DNS, nor root
           for ports 1024 and above.
         command: ziti tunnel host -i {.identity}.json
@@ -67,7 +71,7 @@ signatures:
       `ziti tunnel run` could not set up `tproxy` mode and exited. The preceding `tproxy initialization failed` message
       gives the reason.
     steps:
-      - do: Run `tproxy` mode directly to see why it fails.
+      - check: Run `tproxy` mode directly to see why it fails.
         command: ziti tunnel tproxy -i {.identity}.json
         run-on: the tunneler's host, as root
 
@@ -99,22 +103,31 @@ signatures:
         check: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.
         if: {text: [iptables, lanIf]}
     steps:
-      - do: >-
+      - repair: >-
           For the router's Linux package, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under
           `[Service]`, and start the router.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         if: {platform: package}
-      - do: 'In Docker, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
+        risky: true # REVIEW
+        for: any
+      - repair: 'In Docker, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
         command: docker compose up -d
         run-on: the container host
         warning: recreating the container destroys any router files that are not in a volume.
         if: {platform: docker}
-      - do: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
+        risky: true # REVIEW
+        for: any
+      - repair: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
         if: {platform: kubernetes}
-      - do: If you use `ziti tunnel tproxy` or `ziti tunnel run`, run it as root.
+        risky: true # REVIEW
+        for: any
+      - repair: If you use `ziti tunnel tproxy` or `ziti tunnel run`, run it as root.
         run-on: the tunneler's host
-      - do: 'If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.'
+        risky: true # REVIEW
+        for: any
+      - repair: >-
+          If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.
         run-on: the tunneler's host
         warning: applications that rely on this router's intercepts will lose access.
     see-also: >-
@@ -145,39 +158,44 @@ signatures:
       - cause: Legacy iptables needs a lock file that only root can write.
         check: run `iptables -V`.
         if: {text: [can't open lock file /run/xtables.lock]}
-      - cause: The kernel has no mangle table, which is common in containers and minimal kernels.
+      - id: table-does-not
+        cause: The kernel has no mangle table, which is common in containers and minimal kernels.
         check: run `sudo iptables -t mangle -S`.
         if: {text: [Table does not exist]}
+      - {id: executable-file-not, if: {text: [executable file not found]}}
+      - {id: permission-denied, if: {text: [permission denied, operation not permitted]}}
+      - {id: xtables-lock, confirmed-by: [xtables.lock]}
     steps:
-      - do: Check whether iptables is installed, and which variant.
+      - check: Check whether iptables is installed, and which variant.
         command: iptables -V
         run-on: the tunneler's host
-      - do: Install the `iptables` package. Its nft variant works, but nftables alone does not.
+      - repair: Install the `iptables` package. Its nft variant works, but nftables alone does not.
         command: sudo apt-get install iptables
         run-on: the tunneler's host
-        if: {text: [executable file not found]}
-      - do: >-
+        for: executable-file-not
+      - repair: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
           root` and `cap_add: [NET_ADMIN]`.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-        if: {text: [permission denied, operation not permitted]}
-      - do: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
+        for: permission-denied
+        risky: true # REVIEW
+      - repair: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
         command: sudo update-alternatives --set iptables /usr/sbin/iptables-nft
         run-on: the tunneler's host
         warning: >-
           legacy rules from Docker, Kubernetes or a firewall stay active but become invisible and cannot be removed.
           Switch only if nothing else uses iptables, or reboot afterward.
-        if: {not-text: [executable file not found, Table does not exist]}
-        confirmed-by: [xtables.lock]
-      - do: Load the mangle table module outside the container.
+        for: [not table-does-not or executable-file-not, xtables-lock]
+        risky: true # REVIEW
+      - repair: Load the mangle table module outside the container.
         command: sudo modprobe iptable_mangle
         run-on: the host itself
-        if: {text: [Table does not exist]}
-      - do: Start the tunneler.
-        always: true
+        for: table-does-not
+      - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
+        for: any
     see-also: >-
       This error is wrapped in `error starting` (router), `failed to initialize tproxy interceptor` (`ziti tunnel
       tproxy`) or `tproxy initialization failed` (`ziti tunnel run`).
@@ -198,14 +216,15 @@ signatures:
       - cause: The interface comes up after the tunneler at boot.
         check: starting the service manually works.
     steps:
-      - do: List the network interfaces.
+      - check: List the network interfaces.
         command: ip -br link
         run-on: the tunneler's host
-      - do: >-
+      - repair: >-
           Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. If you remove
           it instead, allow the service addresses in the firewall yourself.
         run-on: the tunneler's host
-      - do: Start the tunneler.
+        risky: true # REVIEW
+      - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
     see-also: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
@@ -229,10 +248,10 @@ signatures:
       - cause: The diverter itself failed, for example because it lacks eBPF privileges.
         check: read `output:`, which the startup message prints as a list of character codes.
     steps:
-      - do: Run the diverter manually as the tunneler's user.
+      - repair: Run the diverter manually as the tunneler's user.
         command: '{.program} -V'
         run-on: the tunneler's host
-      - do: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
+      - repair: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -257,11 +276,11 @@ signatures:
       - cause: A value has the wrong type, such as a string for a port, and the config type's schema did not catch it.
         check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Inspect the config of the type named in the message, or `proxy.v1` for a proxy.
+      - check: Inspect the config of the type named in the message, or `proxy.v1` for a proxy.
         command: ziti edge list service configs {.service} -j
-      - do: Export the invalid config to a file.
+      - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - do: >-
+      - repair: >-
           Correct the file and apply it. Tunnelers pick up the change automatically, except `ziti tunnel proxy`, which
           needs a restart.
         command: ziti edge update config {.config|the config name} -f config.json
@@ -301,12 +320,12 @@ signatures:
       - cause: The tunnel listener's `mode` is not `tproxy`, `host` or `proxy`.
         if: {text: [unsupported tunnel mode]}
     steps:
-      - do: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
+      - repair: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
         run-on: the tunneler's host
-      - do: Start the tunneler.
+      - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
-      - do: If the service name contains a colon, set its port in a `proxy.v1` config instead.
+      - repair: If the service name contains a colon, set its port in a `proxy.v1` config instead.
         versions: '>=1.7'
 
   - id: tunnel-working-directory-missing
@@ -318,7 +337,7 @@ signatures:
       - 'failed to listing file %s: %s' # ziti/tunnel/root.go
     meaning: The path in `--identity-dir` is relative, and `ziti tunnel` could not determine its working directory.
     steps:
-      - do: Start the tunneler with an absolute path in `--identity-dir`.
+      - repair: Start the tunneler with an absolute path in `--identity-dir`.
         run-on: the tunneler's host
     samples:
       match: ['{"level":"fatal","msg":"failed to listing file anna.json: getwd: no such file or directory"}']

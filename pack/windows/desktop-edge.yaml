@@ -19,14 +19,14 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
-      - do: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it. Later versions wait a minute.
+      - repair: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it. Later versions wait a minute.
         versions: '<1.3.0' # of the tunneler that it bundles
         run-on: the client
-      - do: >-
+      - repair: >-
           If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's
           settings.json. Real hangs then take longer to detect.
         run-on: the client
-      - do: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
+      - repair: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
         run-on: the client
     see-also: '`appears blocked and has been for N times` precedes this message.'
 
@@ -51,13 +51,13 @@ signatures:
       - cause: A user or another process killed the tunneler.
         check: run `Get-Service ziti`.
     steps:
-      - do: Check whether the service is running.
+      - check: Check whether the service is running.
         command: Get-Service ziti
         run-on: the client (PowerShell)
-      - do: If it is stopped, start it.
+      - repair: If it is stopped, start it.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
-      - do: If it exits again, upgrade Ziti Desktop Edge and report the crash.
+      - prevent: If it exits again, upgrade Ziti Desktop Edge and report the crash.
     see-also: After a restart, the tunneler logs `service begins`.
 
   - id: windows-aliveness-check-missed
@@ -99,10 +99,10 @@ signatures:
     causes:
       - cause: PowerShell is not on the service's PATH, or application control or antivirus software blocked it.
     steps:
-      - do: List the NRPT rules.
+      - check: List the NRPT rules.
         command: Get-DnsClientNrptRule
         run-on: the client (PowerShell)
-      - do: If they are missing, let the tunneler run PowerShell, then restart the service.
+      - repair: If they are missing, let the tunneler run PowerShell, then restart the service.
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: restarting drops all connections through the tunneler.
@@ -133,7 +133,7 @@ signatures:
       Error 1063 means that `ziti-edge-tunnel.exe run` was launched from a console. It runs only while that window is
       open.
     steps:
-      - do: Start the tunneler as a service.
+      - repair: Start the tunneler as a service.
         command: net start ziti
         run-on: the client, in an administrator terminal
 
@@ -155,13 +155,15 @@ signatures:
         if: {text: [1073]}
       - cause: The service is marked for deletion; close any open Services windows.
         if: {text: [1072]}
+      - {id: 1073-2, if: {text: ['1073']}}
+      - {id: 1072-2, if: {text: ['1072']}}
     steps:
-      - do: Uninstall the existing service first, or keep using it.
+      - repair: Uninstall the existing service first, or keep using it.
         warning: the service may belong to Desktop Edge, and uninstalling it drops its connections.
-        if: {text: ['1073']}
-      - do: Close all Services windows, and run the command again.
-        if: {text: ['1072']}
-      - do: Run the command again from an administrator console.
+        for: 1073-2
+      - repair: Close all Services windows, and run the command again.
+        for: 1072-2
+      - repair: Run the command again from an administrator console.
         run-on: the client
 
   - id: windows-tunneler-does-not-stop
@@ -183,14 +185,14 @@ signatures:
       - cause: The tunneler is still starting or is closing many connections.
         check: run `Get-Service ziti`.
     steps:
-      - do: Check the service's status.
+      - check: Check the service's status.
         command: Get-Service ziti
         run-on: the client (PowerShell)
-      - do: If it is stuck in `StopPending`, kill the process; Desktop Edge 2.2 and later do this automatically.
+      - repair: If it is stuck in `StopPending`, kill the process; Desktop Edge 2.2 and later do this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
         run-on: the client (PowerShell as administrator)
         warning: this drops all connections through the tunneler.
-      - do: Start the service.
+      - repair: Start the service.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
 
@@ -214,19 +216,18 @@ signatures:
     causes:
       - cause: The update server is unreachable or blocked by a proxy.
         check: run `Test-NetConnection get.openziti.io -Port 443`.
-        stage: connect
-        if: {not-text: [DOWNLOAD URL not found]}
+        if: {not-text: [DOWNLOAD URL not found], state: connect-fails}
       - cause: Antivirus software or a proxy altered the download, or the published checksum is wrong.
         if: {text: [hash is not valid, hash invalid]}
-      - cause: The release that the update URL describes has no installer.
+      - id: download-url-not
+        cause: The release that the update URL describes has no installer.
         if: {text: [DOWNLOAD URL not found]}
     steps:
-      - do: Check that the update server is reachable.
+      - check: Check that the update server is reachable.
         command: Test-NetConnection get.openziti.io -Port 443
         run-on: the client (PowerShell)
-        stage: connect
-        if: {not-text: [DOWNLOAD URL not found]}
-      - do: If the update is urgent, install it manually.
+        for: [not download-url-not, connect-fails]
+      - repair: If the update is urgent, install it manually.
         run-on: the client
 
   - id: windows-update-not-installed
@@ -247,13 +248,13 @@ signatures:
       - cause: The installer is waiting for input or for another installation.
         check: run `Get-Process msiexec`.
     steps:
-      - do: Find the reason in the monitor service's log.
+      - check: Find the reason in the monitor service's log.
         command: Get-Content 'C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\ZitiMonitorService\ZitiUpdateService.log' -Tail 60
         run-on: the client (PowerShell)
-      - do: If the tunneler is stopped, start it, and reopen the UI from the Start menu.
+      - repair: If the tunneler is stopped, start it, and reopen the UI from the Start menu.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
-      - do: Download the new version again from the official releases, and install it manually.
+      - repair: Download the new version again from the official releases, and install it manually.
         run-on: the client
 
   - id: windows-upgrade-sentinel-not-started
@@ -265,7 +266,7 @@ signatures:
       - cannot start sentinel service. # desktop-edge-win/ZitiDesktopEdge.Client/Utility/UpgradeSentinel.cs
     meaning: The update is not affected, but the UI does not reopen automatically afterward.
     steps:
-      - do: After the update, open Ziti Desktop Edge from the Start menu.
+      - repair: After the update, open Ziti Desktop Edge from the Start menu.
         run-on: the client
     samples:
       match:
@@ -282,12 +283,13 @@ signatures:
       The update succeeded and the tunneler is running. The UI was not launched because several directories in
       `Program Files (x86)` start with `NetFoundry`.
     steps:
-      - do: Open Ziti Desktop Edge from the Start menu.
+      - repair: Open Ziti Desktop Edge from the Start menu.
         run-on: the client
-      - do: Find the directory that is in use.
+      - check: Find the directory that is in use.
         command: sc.exe qc ziti
         run-on: the client (PowerShell)
-      - do: If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
+      - repair: >-
+          If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
         run-on: the client
 
   - id: windows-monitor-away
@@ -302,10 +304,10 @@ signatures:
       - {start: 3m}
     meaning: A running tunneler is unaffected, but the UI cannot start or stop it, and it is not monitored or updated.
     steps:
-      - do: Check whether the monitor service is running.
+      - check: Check whether the monitor service is running.
         command: Get-Service ziti-monitor
         run-on: the client (PowerShell)
-      - do: If it is stopped, start it.
+      - repair: If it is stopped, start it.
         command: Start-Service ziti-monitor
         run-on: the client (PowerShell as administrator)
 
@@ -320,17 +322,18 @@ signatures:
       - {text: 'failed to enroll. %s', generic: true} # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs
     meaning: The selected file is not a valid enrollment token, or the controller rejected it.
     causes:
-      - cause: The file is not a JWT, or uses an unsupported enrollment method such as `updb`.
+      - id: jwt-invalid
+        cause: The file is not a JWT, or uses an unsupported enrollment method such as `updb`.
         if: {text: [JWT is invalid]}
       - cause: The token has expired or was already used.
         check: read the tunneler service's log at that time.
         if: {not-text: [JWT is invalid]}
     steps:
-      - do: Get a one-time token (OTT) enrollment JWT for the identity, and select that file.
-        if: {text: [JWT is invalid]}
-      - do: Find the controller's response in the tunneler's log.
+      - repair: Get a one-time token (OTT) enrollment JWT for the identity, and select that file.
+        for: jwt-invalid
+      - investigate: Find the controller's response in the tunneler's log.
         run-on: the client
-      - do: If the token has expired or was used, ask the network administrator for a new one.
+      - repair: If the token has expired or was used, ask the network administrator for a new one.
 
   - id: windows-address-not-reached
     title: Ziti Desktop Edge cannot reach the controller URL
@@ -345,25 +348,26 @@ signatures:
       - connecting to the url provided failed # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
     meaning: Enrollment by URL failed because the client could not connect to the controller.
     causes:
-      - cause: Windows does not trust the controller's certificate, which enrollment by URL requires.
-        if: {text: [TLS trust issue]}
-        stage: tls
-      - cause: The URL is mistyped, or its hostname does not resolve.
-        if: {text: [Bunk URL]}
-        stage: dns
-      - cause: The controller is down or unreachable at that address and port.
-        if: {text: [Could not connect]}
-        stage: connect
+      - id: tls-trust-issue
+        cause: Windows does not trust the controller's certificate, which enrollment by URL requires.
+        if: {text: [TLS trust issue], state: tls-fails}
+      - id: bunk-url
+        cause: The URL is mistyped, or its hostname does not resolve.
+        if: {text: [Bunk URL], state: dns-fails}
+      - id: could-not-connect
+        cause: The controller is down or unreachable at that address and port.
+        if: {text: [Could not connect], state: connect-fails}
     steps:
-      - do: Enroll with a JWT instead, which does not need a trusted certificate.
-        if: {text: [TLS trust issue]}
-      - do: Correct the URL, or fix DNS for its hostname.
-        if: {text: [Bunk URL]}
-      - do: Correct the port, start the controller or open the port in the firewall.
-        if: {text: [Could not connect]}
-      - do: Open the URL in a browser on the same host to see the DNS or certificate error.
+      - repair: Enroll with a JWT instead, which does not need a trusted certificate.
+        for: tls-trust-issue
+      - repair: Correct the URL, or fix DNS for its hostname.
+        for: bunk-url
+      - repair: Correct the port, start the controller or open the port in the firewall.
+        for: could-not-connect
+        risky: true # REVIEW
+      - repair: Open the URL in a browser on the same host to see the DNS or certificate error.
         run-on: the client
-      - do: If the certificate is not trusted, enroll with a JWT instead.
+      - repair: If the certificate is not trusted, enroll with a JWT instead.
         run-on: the client
 
   - id: windows-settings-not-restored
@@ -379,7 +383,7 @@ signatures:
       The monitor service could not copy its settings back from Windows.old, so it uses the default update settings.
       Identities are restored separately, by the tunneler.
     steps:
-      - do: Set the automatic update options again in the UI, if you had changed them.
+      - repair: Set the automatic update options again in the UI, if you had changed them.
         run-on: the client
 
   - id: windows-bypass-route-not-renewed
@@ -401,10 +405,10 @@ signatures:
         check: run `route print`.
         if: {text: [1168]}
     steps:
-      - do: Check whether another VPN owns the default route.
+      - check: Check whether another VPN owns the default route.
         command: Get-NetRoute -DestinationPrefix 0.0.0.0/0
         run-on: the client (PowerShell)
-      - do: If the errors persist and services are slow or unreachable, restart the tunneler to recreate its routes.
+      - repair: If the errors persist and services are slow or unreachable, restart the tunneler to recreate its routes.
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: restarting drops all connections through the tunneler.

@@ -19,15 +19,17 @@ signatures:
       - cause: The account belongs to a different zrok instance.
         check: look at the API endpoint in the error.
     steps:
-      - do: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
+      - repair: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
         command: zrok2 config set apiEndpoint https://{.zrok}
         run-on: the zrok host
-      - do: Retry with the account token from the zrok web console, not a share token.
+      - repair: Retry with the account token from the zrok web console, not a share token.
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
-      - do: If the account is at its environment limit, delete unused environments.
+      - repair: If the account is at its environment limit, delete unused environments.
         run-on: in the console
         warning: deleting an environment removes all of its shares.
+        risky: true # REVIEW
+        for: any
 
   - id: zrok-enable-failed
     title: zrok enable failed
@@ -40,7 +42,7 @@ signatures:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
     meaning: No environment was created, and nothing was changed locally.
     steps:
-      - do: Check which API endpoint zrok is using, and correct it with `zrok2 config set apiEndpoint URL`.
+      - check: Check which API endpoint zrok is using, and correct it with `zrok2 config set apiEndpoint URL`.
         command: zrok2 status
         run-on: the zrok host
 
@@ -59,10 +61,10 @@ signatures:
       - cause: The environment was deleted in the web console but still exists locally.
         check: shares fail with 401.
     steps:
-      - do: Check that the environment works.
+      - check: Check that the environment works.
         command: zrok2 status; zrok2 overview
         run-on: the zrok host
-      - do: If the zrok instance no longer lists it, disable it locally and enable it again.
+      - repair: If the zrok instance no longer lists it, disable it locally and enable it again.
         command: zrok2 disable && zrok2 enable {.token|the account token}
         run-on: the zrok host
         warning: this deletes all of the environment's shares and accesses. Have the account token ready first.
@@ -88,17 +90,19 @@ signatures:
       - cause: The API endpoint is wrong or down, or a firewall or proxy is blocking the request.
         confirmed-by: [connection refused, connection reset, i/o timeout, timed out]
         if: {not-text: [does not match any accepted patterns, 'version, received']}
+      - id: connection-refused
+        if: {text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
+      - {id: does-not-match, if: {text: [does not match any accepted patterns, 'version, received']}}
     steps:
-      - do: Check the client version and API endpoint.
+      - check: Check the client version and API endpoint.
         command: zrok2 version; zrok2 status
         run-on: the zrok host
-      - do: Install a client with the same major version as the instance.
-        if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
-      - do: For a network error, check that the API is reachable.
+      - repair: Install a client with the same major version as the instance.
+        for: not connection-refused
+      - check: For a network error, check that the API is reachable.
         command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
         run-on: the zrok host
-        stage: connect
-        if: {not-text: [does not match any accepted patterns, 'version, received']}
+        for: [not does-not-match, connect-fails]
 
   - id: zrok-agent-not-running
     title: zrok agent is not running
@@ -114,7 +118,7 @@ signatures:
       - cause: The agent was not started, or runs as a different user.
         check: run `ps -ef | grep 'zrok2* agent'`.
     steps:
-      - do: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` in 1.x).
+      - repair: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` in 1.x).
         command: zrok2 agent start
         run-on: the zrok host
 
@@ -129,8 +133,8 @@ signatures:
       - there was a problem creating an invitation! # zrok/cmd/zrok2/invite.go
     meaning: The instance is closed to new users, or the request failed, for example because it needs an invite token.
     steps:
-      - do: Ask the instance's administrator for an account or an invite token.
-      - do: If you run the instance, set `ZROK2_ADMIN_TOKEN` and create the account directly.
+      - repair: Ask the instance's administrator for an account or an invite token.
+      - repair: If you run the instance, set `ZROK2_ADMIN_TOKEN` and create the account directly.
         command: zrok2 admin create account {.email} {.password}
         run-on: the zrok controller's host
         warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
@@ -146,10 +150,10 @@ signatures:
       - backend mode expects a <target> # zrok/cmd/zrok2/util.go
     meaning: The command's last argument must be the target to share. No share was created.
     steps:
-      - do: To share a web server, repeat your command with its port or URL, such as `8080`.
+      - repair: To share a web server, repeat your command with its port or URL, such as `8080`.
         run-on: the zrok host
         warning: a public share is open to anyone who has its URL.
-      - do: To share a directory, give its path and add `--backend-mode web`.
+      - repair: To share a directory, give its path and add `--backend-mode web`.
         run-on: the zrok host
         warning: anyone who can open the share can read every file in the directory.
 
@@ -167,7 +171,7 @@ signatures:
     meaning: >-
       zrok was started without a terminal, as under a service manager or in a container, so the share or access ended.
     steps:
-      - do: Add `--headless` to the `zrok share` or `zrok access` command.
+      - repair: Add `--headless` to the `zrok share` or `zrok access` command.
     samples:
       match:
         - '{"level":"error","msg":"An error occurred (open /dev/tty: no such device or address)"}'
@@ -253,10 +257,10 @@ signatures:
           directory.
         check: run `ls ~/.zrok2 ~/.zrok`.
     steps:
-      - do: Check whether this user has a zrok environment directory.
+      - check: Check whether this user has a zrok environment directory.
         command: ls -d ~/.zrok2 ~/.zrok
         run-on: the zrok host, as the user who runs zrok
-      - do: Enable zrok as that user, with the account token from the web console (`zrok enable TOKEN` in 1.x).
+      - repair: Enable zrok as that user, with the account token from the web console (`zrok enable TOKEN` in 1.x).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
 
@@ -282,55 +286,60 @@ signatures:
     capture: [error]
     meaning: The zrok controller is reachable, but refused the request. The command exited.
     causes:
-      - cause: The instance is older than this client and does not support an option, such as the backend mode.
+      - id: 422-2
+        cause: The instance is older than this client and does not support an option, such as the backend mode.
         check: run `zrok2 version`.
         if: {text: ['[422]', 422 unprocessable]}
-      - cause: >-
+      - id: 401-2
+        cause: >-
           The environment was deleted in the web console, the account token is wrong or an account limit was reached.
         check: run `zrok2 overview`.
         if: {text: ['[401]', Unauthorized]}
-      - cause: The share is closed, and this account has no access grant.
+      - id: access-unauthorized
+        cause: The share is closed, and this account has no access grant.
         check: ask the share's owner.
         if: {text: [accessUnauthorized]}
-      - cause: The name is taken or invalid or, in 2.x, the name or its namespace does not exist.
+      - id: 409-2
+        cause: The name is taken or invalid or, in 2.x, the name or its namespace does not exist.
         if: {text: ['[409]', Conflict]}
-      - cause: The share token does not exist, or the share has exceeded a limit.
+      - id: access-not-found
+        cause: The share token does not exist, or the share has exceeded a limit.
         if: {text: [accessNotFound]}
       - cause: The share was already deleted, or belongs to a different environment.
         if: {text: [unshareNotFound]}
       - cause: The share, name or environment in the request does not exist, or belongs to a different account.
         if: {text: [404 not found]}
     steps:
-      - do: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
+      - check: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
         command: zrok2 version
         run-on: the zrok host
-        if: {text: ['[422]', 422 unprocessable]}
-      - do: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
+        for: 422-2
+      - repair: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
         command: zrok2 modify share {.share|the share token} --add-access-grant {.your-email|your email address}
         run-on: the share owner's host
-        if: {text: [accessUnauthorized]}
-      - do: If the name is taken or invalid, choose another. If it does not exist, run `zrok2 create name` first.
-        if: {text: ['[409]', Conflict]}
-      - do: Confirm the share token with the share's owner, and that the share is still running.
-        if: {text: [accessNotFound]}
-      - do: >-
+        for: access-unauthorized
+      - repair: If the name is taken or invalid, choose another. If it does not exist, run `zrok2 create name` first.
+        for: 409-2
+      - check: Confirm the share token with the share's owner, and that the share is still running.
+        for: access-not-found
+      - check: >-
           Check that this environment is still listed (use `zrok` in 1.x). If a limit is reached, delete unused shares.
         command: zrok2 overview
         run-on: the zrok host
-        if: {text: ['[401]', Unauthorized]}
-      - do: If the account token was regenerated, run `zrok2 rebase accountToken TOKEN`.
-        if: {text: ['[401]', Unauthorized]}
-      - do: If the environment is not listed, enable it again.
+        for: 401-2
+      - repair: If the account token was regenerated, run `zrok2 rebase accountToken TOKEN`.
+        for: 401-2
+      - repair: If the environment is not listed, enable it again.
         command: zrok2 disable && zrok2 enable {.token|the account token}
         run-on: the zrok host
         warning: >-
           this deletes all of the environment's shares and accesses, on the server too. Have the account token ready
           first.
-        if: {text: ['[401]', Unauthorized]}
-      - do: Check the API endpoint, the environment and its shares (use `zrok` in 1.x).
+        for: 401-2
+      - check: Check the API endpoint, the environment and its shares (use `zrok` in 1.x).
         command: zrok2 status; zrok2 overview
         run-on: the zrok host
-        if: {not-text: ['[401]', Unauthorized]}
+        for: not 401-2
 
   - id: zrok-name-in-use
     title: zrok name is in use by another share
@@ -354,14 +363,15 @@ signatures:
       - cause: The share is still running, under the agent, in a container or on another host.
         check: run `zrok2 agent status`.
     steps:
-      - do: Find the share that holds the name, and its environment.
+      - check: Find the share that holds the name, and its environment.
         command: zrok2 list names; zrok2 list shares
         run-on: the zrok host
-      - do: If that share is stale, delete it from the environment that created it, and share again.
+      - repair: If that share is stale, delete it from the environment that created it, and share again.
         command: zrok2 delete share {share|the share token}
         run-on: the zrok host
         warning: if the share is running, its visitors lose access.
-      - do: If it cannot be deleted, use a different name, or ask the instance's operator to release this one.
+        risky: true # REVIEW
+      - repair: If it cannot be deleted, use a different name, or ask the instance's operator to release this one.
     samples:
       match:
         - '{"level":"error","msg":"unable to create share (name ''shop'' in namespace ''public'' is in use by share ''a1b2c3''; run ''zrok2 delete share a1b2c3'' to release it)"}'
@@ -385,10 +395,10 @@ signatures:
       name: {field: text, regex: "name '([^']+)'"}
     meaning: In zrok 2, an account must create a name, in a namespace that it has access to, before a share can use it.
     steps:
-      - do: List the account's names and namespaces, and compare them with the `-n NAMESPACE:NAME` option.
+      - check: List the account's names and namespaces, and compare them with the `-n NAMESPACE:NAME` option.
         command: zrok2 list names; zrok2 list namespaces
         run-on: the zrok host
-      - do: If the name is not listed, create it. If another account owns it, choose a different name.
+      - repair: If the name is not listed, create it. If another account owns it, choose a different name.
         command: zrok2 create name -n {.namespace-token|the namespace} {name|the name}
         run-on: the zrok host
     samples:
@@ -405,14 +415,15 @@ signatures:
       - names limit reached; cannot reserve additional names # zrok/controller/createShareName.go, updateShareName.go
     meaning: The zrok controller rejects every further reservation, so choosing a different name does not help.
     steps:
-      - do: List the account's names.
+      - check: List the account's names.
         command: zrok2 list names
         run-on: the zrok host
-      - do: Delete a reserved name that you no longer need.
+      - repair: Delete a reserved name that you no longer need.
         command: zrok2 delete name -n {.namespace-token|the namespace} {.unused-name|the name to release}
         run-on: the zrok host
         warning: its URL stops working, and another account can then reserve the name.
-      - do: If you need them all, ask the instance's operator to raise the limit.
+        risky: true # REVIEW
+      - repair: If you need them all, ask the instance's operator to raise the limit.
     samples:
       match:
         - '{"level":"error","msg":"unable to create name (names limit reached; cannot reserve additional names)"}'
@@ -433,9 +444,10 @@ signatures:
         check: the same error repeats every few seconds.
       - cause: The zrok instance is overloaded or is being restarted.
     steps:
-      - do: Wait at least as long as the message says, or a minute, then retry.
-      - do: If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
-      - do: If the error persists after a pause, contact the instance's operator.
+      - repair: Wait at least as long as the message says, or a minute, then retry.
+      - repair: >-
+          If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
+      - repair: If the error persists after a pause, contact the instance's operator.
     samples:
       match: ['{"level":"error","msg":"unable to create share (the zrok service is busy, retry in 7 seconds)"}']
 
@@ -450,7 +462,7 @@ signatures:
     capture: [error]
     meaning: The request got no response, and the command exited.
     steps:
-      - do: Check that the API endpoint is the intended one.
+      - check: Check that the API endpoint is the intended one.
         command: zrok2 status
         run-on: the zrok host
     samples:
@@ -485,10 +497,10 @@ signatures:
         check: run `zrok overview`.
       - cause: The share belongs to another account.
     steps:
-      - do: List the account's shares, and compare their tokens with the one in the command.
+      - check: List the account's shares, and compare their tokens with the one in the command.
         command: zrok overview
         run-on: the zrok host
-      - do: If the share is not listed, reserve it again with `zrok reserve`.
+      - repair: If the share is not listed, reserve it again with `zrok reserve`.
         run-on: the zrok host
     samples:
       match: ['{"level":"error","msg":"unable to retrieve reserved share ([GET /detail/share/{shareToken}][404] getShareDetailNotFound)"}']
@@ -513,10 +525,10 @@ signatures:
       - cause: A closed share grants access to an email address that has no account.
         check: review `--access-grant` or `AccessGrants`.
     steps:
-      - do: >-
+      - repair: >-
           For a public share, name a frontend with `--frontend NAME`, or `Frontends: []string{"NAME"}` in the SDK. The
           hosted service's is `public`, and `zrok overview public-frontends` lists yours.
-      - do: For a closed share, correct the email addresses in its access grants.
+      - repair: For a closed share, correct the email addresses in its access grants.
 
   - id: zrok-compose-file-missing
     title: 'zrok container exited: a bind-mounted file is missing'
@@ -532,11 +544,11 @@ signatures:
       The startup script needs {script|a file} from the Docker host. That file does not exist, so Docker mounted an
       empty directory in its place.
     steps:
-      - do: Stop the containers and remove the empty directory that Docker created.
+      - repair: Stop the containers and remove the empty directory that Docker created.
         command: docker compose down; sudo rmdir {.path|the left-hand path of this mount in compose.yml}
         run-on: the container host
         warning: do not add `-v`, which deletes the data volumes.
-      - do: >-
+      - repair: >-
           Copy {script|the file} to that path from the openziti/zrok repository (zrok2-bootstrap.bash is in nfpm/),
           and start the containers.
         command: docker compose up -d
@@ -569,31 +581,33 @@ signatures:
       Requests arrived through the share, but the connection to {server|the backend} failed. Visitors got `502 Bad
       Gateway` or a closed connection.
     causes:
-      - cause: This is a frontend or `zrok access`, and the share is not running.
+      - id: terminators
+        cause: This is a frontend or `zrok access`, and the share is not running.
         if: {text: [terminators]}
-      - cause: This is the metrics bridge, and it cannot connect to its AMQP broker.
+      - id: dialing-amqp
+        cause: This is the metrics bridge, and it cannot connect to its AMQP broker.
         if: {text: ["dialing 'amqp"]}
-      - cause: Nothing accepted connections on that port.
+      - id: connection-refused
+        cause: Nothing accepted connections on that port.
         check: run `ss -ltn`.
-        if: {text: [connection refused, actively refused], not-text: ["dialing 'amqp"]}
-        stage: connect
+        if: {text: [connection refused, actively refused], not-text: [dialing 'amqp], state: connect-fails}
       - cause: The target is `localhost`, which refers to zrok's own host or container.
-        stage: connect
+        if: {state: connect-fails}
     steps:
-      - do: Start the share on its host.
-        if: {text: [terminators]}
-      - do: Start the AMQP broker, or correct its URL in the `bridge` section of the controller's configuration.
-        if: {text: ["dialing 'amqp"]}
-      - do: Check that a process is listening on {server|the target port}.
+      - repair: Start the share on its host.
+        for: terminators
+      - repair: Start the AMQP broker, or correct its URL in the `bridge` section of the controller's configuration.
+        for: dialing-amqp
+      - check: Check that a process is listening on {server|the target port}.
         command: '@show-ports'
         run-on: the backend's host
-        if: {text: [connection refused, actively refused], not-text: ["dialing 'amqp"]}
-      - do: If none is, find out from the backend's own log why it stopped, and start it.
-        if: {text: [connection refused, actively refused], not-text: ["dialing 'amqp"]}
-      - do: >-
+        for: connection-refused
+      - repair: If none is, find out from the backend's own log why it stopped, and start it.
+        for: connection-refused
+      - repair: >-
           If the backend has a different address, share that one. In a container, `localhost` is the container itself.
         run-on: the zrok host
-        if: {not-text: [terminators, "dialing 'amqp"]}
+        for: not terminators or dialing-amqp
 
   - id: zrok-agent-share-not-restored
     title: zrok agent failed to restart a share
@@ -616,10 +630,10 @@ signatures:
       - cause: For an access, the share that it connects to was deleted.
         check: run `zrok2 agent status`.
     steps:
-      - do: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
+      - repair: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
         command: zrok2 agent status
         run-on: the zrok host
-      - do: >-
+      - repair: >-
           If it is not, fix the logged error. To stop the retries, pass the ID in the status's token column to `zrok2
           agent release share` or `zrok2 agent release access`.
         run-on: the zrok host

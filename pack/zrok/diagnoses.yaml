@@ -11,12 +11,13 @@ diagnoses:
     summary: The zrok controller refused to create an environment, so the next command found none.
     cause: The account token is wrong or belongs to a different instance, or the account has reached its environment limit.
     remedy:
-      - do: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
+      - check: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
         command: zrok2 status
         run-on: the zrok host
-      - do: In the zrok web console, copy the account token, and delete unused environments if the limit is reached.
+      - repair: In the zrok web console, copy the account token, and delete unused environments if the limit is reached.
         warning: deleting an environment removes all of its shares.
-      - do: Enable zrok with that token (`zrok enable TOKEN` in 1.x).
+        risky: true # REVIEW
+      - repair: Enable zrok with that token (`zrok enable TOKEN` in 1.x).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
     confirm:
@@ -45,8 +46,8 @@ diagnoses:
     summary: zrok exits soon after each startup and is restarted automatically.
     cause: Its share is unavailable, and quick retries can trigger the instance's rate limit.
     remedy:
-      - do: Fix the error that zrok prints before each exit.
-      - do: Delay each restart by a minute, or let `zrok2 agent` run the share.
+      - repair: Fix the error that zrok prints before each exit.
+      - repair: Delay each restart by a minute, or let `zrok2 agent` run the share.
     confirm:
       - {command: "systemctl status 'zrok*'", expect: 'a recent start, if systemd runs zrok'}
     alternatives:

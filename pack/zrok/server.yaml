@@ -18,9 +18,9 @@ signatures:
       - cause: On a self-hosted instance, the zrok controller cannot reach its database or the OpenZiti controller.
         check: read the zrok controller's log.
     steps:
-      - do: Retry in a few minutes.
+      - repair: Retry in a few minutes.
         run-on: the zrok host
-      - do: If you run the instance, read the zrok controller's log.
+      - check: If you run the instance, read the zrok controller's log.
         command: sudo journalctl -u zrok2-controller --since '10 minutes ago'
         run-on: the host of the zrok service
 
@@ -44,12 +44,13 @@ signatures:
       - cause: The requested record does not exist, such as a deleted share.
         confirmed-by: [no rows in result set]
       - cause: The database is down, locked or full.
+      - {id: no-rows-in, if: {text: [no rows in result set]}}
     steps:
-      - do: Ignore this unless the record should exist; the client asked for one that is not in the database.
-        if: {text: [no rows in result set]}
-      - do: Check that the database in the `store` section is available and has free disk space.
+      - repair: Ignore this unless the record should exist; the client asked for one that is not in the database.
+        for: no-rows-in
+      - check: Check that the database in the `store` section is available and has free disk space.
         run-on: the host of the zrok service
-      - do: If it is, troubleshoot the error at the end of the message.
+      - repair: If it is, troubleshoot the error at the end of the message.
 
   - id: zrok-frontend-not-started
     title: zrok controller cannot start its TLS listener
@@ -62,7 +63,7 @@ signatures:
       - 'the required flag%s specified' # zrok/rest_server_zrok
     meaning: The controller exited because it has no TLS certificate or key.
     steps:
-      - do: >-
+      - repair: >-
           Set `cert_path` and `key_path` in the `tls` section, or remove that section if a proxy terminates TLS. Then
           start the controller.
         run-on: the host of the zrok service
@@ -77,7 +78,7 @@ signatures:
       - 'unable to create a listener: %s' # zrok/cmd
     meaning: The agent exited because it could not bind any port in its console's range, so its shares are down.
     steps:
-      - do: >-
+      - repair: >-
           Start the agent with a local `--console-address` and free ports in `--console-start-port` to
           `--console-end-port`.
         run-on: the zrok host
@@ -100,10 +101,10 @@ signatures:
       - cause: zrok was upgraded without updating its configuration.
       - cause: The file was written for a different version, for example copied from a guide.
     steps:
-      - do: Check the file's version and compare it with `etc/ctrl.yml` for your version in the zrok repository.
+      - check: Check the file's version and compare it with `etc/ctrl.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
         run-on: the zrok controller's host
-      - do: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
+      - repair: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
         run-on: the zrok controller's host
         warning: do not change only `v:`; settings in the old format would be silently ignored.
 
@@ -119,10 +120,11 @@ signatures:
     causes:
       - cause: zrok was upgraded. Version 4 of the file, used in zrok 1.1.0 and later, changes the OAuth settings.
     steps:
-      - do: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
+      - check: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.frontend|the frontend configuration, such as /etc/zrok/frontend.yml}
         run-on: the zrok frontend's host
-      - do: Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
+      - repair: >-
+          Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
         run-on: the zrok frontend's host
 
   - id: zrok-not-bootstrapped
@@ -139,12 +141,12 @@ signatures:
       - cause: The OpenZiti network was rebuilt, but zrok still has its old data.
       - cause: The configuration's `ziti` section points to a different network.
     steps:
-      - do: Confirm that this is the intended network and check for the config type.
+      - check: Confirm that this is the intended network and check for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
-      - do: If it is missing, bootstrap zrok as the user who runs it (use `zrok2` in 2.0 and later).
+      - repair: If it is missing, bootstrap zrok as the user who runs it (use `zrok2` in 2.0 and later).
         command: zrok admin bootstrap {.ctrl|the zrok controller configuration}
         run-on: the zrok controller's host
-      - do: >-
+      - repair: >-
           If the network was rebuilt, recreate the public frontend with the newly logged ID, and enable each environment
           again. Earlier shares are not recovered.
 
@@ -160,12 +162,13 @@ signatures:
     harmless-note: This is expected on the first `zrok admin bootstrap`.
     meaning: Public shares have no URL until a frontend is defined. Private shares work.
     steps:
-      - do: >-
+      - repair: >-
           Run `zrok admin create frontend` with the logged ID and your own domain, or `zrok admin update frontend` if
           an entry was found.
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
-      - do: In 2.x, add `--dynamic` for a `dynamicProxy` frontend, then create a namespace and map it to the frontend.
+      - repair: >-
+          In 2.x, add `--dynamic` for a `dynamicProxy` frontend, then create a namespace and map it to the frontend.
 
   - id: zrok-cannot-use-openziti
     title: zrok controller's OpenZiti management API request failed
@@ -195,20 +198,22 @@ signatures:
       - cause: The credentials in zrok's `ziti` section are wrong or do not belong to an administrator.
         confirmed-by: [401, UNAUTHORIZED]
       - cause: The `api_endpoint` is wrong, or the OpenZiti controller is down.
-        stage: connect
+        if: {state: connect-fails}
       - cause: The OpenZiti network was rebuilt, and zrok refers to entities that no longer exist.
         confirmed-by: [404, NOT_FOUND]
+      - {id: not-found, if: {text: [NOT_FOUND]}}
     steps:
-      - do: Look up the endpoint and username that zrok uses, without exposing the password.
+      - check: Look up the endpoint and username that zrok uses, without exposing the password.
         command: grep -nE 'api_endpoint|username' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
         run-on: the zrok controller's host
-      - do: Test those credentials with the ziti CLI.
+      - check: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
         run-on: the zrok controller's host
-      - do: If the login fails, correct the `ziti` section, and restart the zrok controller.
-        if: {not-text: [NOT_FOUND]}
-      - do: If the network was rebuilt, bootstrap zrok again (`zrok-not-bootstrapped`) and re-enable each environment.
-        if: {text: [NOT_FOUND]}
+      - repair: If the login fails, correct the `ziti` section, and restart the zrok controller.
+        for: not not-found
+      - repair: >-
+          If the network was rebuilt, bootstrap zrok again (`zrok-not-bootstrapped`) and re-enable each environment.
+        for: not-found
 
   - id: zrok-frontend-without-identity
     title: zrok frontend cannot find its identity
@@ -224,7 +229,8 @@ signatures:
     causes:
       - cause: '`HOME` is not set, as can happen under a service manager or in a container.'
     steps:
-      - do: Set `HOME` to the home directory of the user who ran `zrok admin bootstrap`, and start the process again.
+      - repair: >-
+          Set `HOME` to the home directory of the user who ran `zrok admin bootstrap`, and start the process again.
         run-on: the zrok frontend's host
     see-also: A missing identity file is reported as `error loading config` instead.
 
@@ -243,7 +249,7 @@ signatures:
       The visitor got a not-found page. If the share is active, the frontend has not discovered it yet or is not
       allowed to dial it.
     steps:
-      - do: If the share should be active, check that it is listed and recreate it if not.
+      - check: If the share should be active, check that it is listed and recreate it if not.
         command: zrok overview
         run-on: the sharing host
 
@@ -264,9 +270,9 @@ signatures:
         confirmed-by: [configuration missing]
       - cause: The mail server rejects the sender address.
     steps:
-      - do: Correct the `email` and `registration` sections, then restart the zrok controller.
+      - repair: Correct the `email` and `registration` sections, then restart the zrok controller.
         run-on: the zrok controller's host
-      - do: Create accounts manually until email works, with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
+      - repair: Create accounts manually until email works, with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
         command: zrok admin create account {.email|the email address} {.password|a password}
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
@@ -286,7 +292,7 @@ signatures:
       - cause: An application is using an old password.
       - cause: An attacker is guessing passwords.
     steps:
-      - do: If the failures persist, contact the account's owner, who can reset the password on the login page.
+      - repair: If the failures persist, contact the account's owner, who can reset the password on the login page.
 
   - id: zrok-account-limited
     title: zrok account limit reached
@@ -300,19 +306,24 @@ signatures:
     capture: [error]
     meaning: >-
       An account has reached a limit. For `cannot access limited share`, that is the share's owner, not the logged user.
+    causes:
+      - {id: limits-error, if: {text: [limits error]}}
+      - {id: limited-share, if: {text: [limited share]}}
     steps:
-      - do: List the account's shares and environments.
-        always: true
+      - check: List the account's shares and environments.
         command: zrok overview
         run-on: the account owner's host
-      - do: Delete unused environments.
+        for: any
+      - repair: Delete unused environments.
         warning: deleting an environment removes all of its shares.
-        if: {text: [limits error]}
-      - do: Close unused accesses to the share or, for a bandwidth limit, wait for its period to end.
-        if: {text: [limited share]}
-      - do: If the limit is too low, raise it in the account's limit class, or in `limits` and restart the controller.
-        always: true
+        for: limits-error
+        risky: true # REVIEW
+      - repair: Close unused accesses to the share or, for a bandwidth limit, wait for its period to end.
+        for: limited-share
+      - prevent: >-
+          If the limit is too low, raise it in the account's limit class, or in `limits` and restart the controller.
         run-on: the zrok controller's host
+        for: any
 
   - id: zrok-command-failed
     title: zrok command failed
@@ -345,7 +356,7 @@ signatures:
     capture: [error]
     meaning: The command exited with an error.
     steps:
-      - do: Fix the logged error, then retry the command.
+      - repair: Fix the logged error, then retry the command.
 
   - id: zrok-frontend-does-not-see-names
     title: zrok frontend is not receiving the original Host header
@@ -367,11 +378,11 @@ signatures:
       - cause: The reverse proxy does not forward the visitor's `Host` header.
       - cause: A user opened the frontend directly by its address.
     steps:
-      - do: >-
+      - repair: >-
           Configure the reverse proxy to forward the header. For nginx, add `proxy_set_header Host $host;` to the
           frontend's block.
         run-on: the web server in front of zrok
-      - do: Test the frontend directly with the share's hostname.
+      - check: Test the frontend directly with the share's hostname.
         command: '@curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
         run-on: the zrok frontend's host
 
@@ -390,18 +401,20 @@ signatures:
       - '--backend-mode cannot be specified when using --share-token' # zrok/cmd/zrok2/sharePrivate.go
     meaning: The `--backend-mode` value and the target are not valid for this command. No share was created.
     causes:
-      - cause: The `tcpTunnel`, `udpTunnel` and `socks` modes support only private shares.
+      - id: mode-tcp-tunnel
+        cause: The `tcpTunnel`, `udpTunnel` and `socks` modes support only private shares.
         if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
       - cause: The mode is mistyped, or the target is missing, invalid or not needed.
+      - {id: when-using-share, if: {text: [when using --share-token]}}
     steps:
-      - do: >-
+      - repair: >-
           Repeat your command with `share private` instead of `share public`. Users open the share with `zrok2 access
           private` (`zrok` in 1.x).
         run-on: the zrok host
-        if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
-      - do: Remove `--backend-mode`; the existing share already has one.
-        if: {text: [when using --share-token]}
-      - do: List the backend modes that the command supports.
+        for: mode-tcp-tunnel
+      - repair: Remove `--backend-mode`; the existing share already has one.
+        for: when-using-share
+      - check: List the backend modes that the command supports.
         command: zrok2 share public --help
         run-on: the zrok host
 
@@ -421,9 +434,11 @@ signatures:
       - cause: The zrok controller had an internal error.
         if: {text: [disableInternalServerError]}
     steps:
-      - do: If the environment is still listed, delete it.
+      - repair: If the environment is still listed, delete it.
         run-on: in the console
         warning: deleting an environment removes all of its shares.
+        risky: true # REVIEW
+        for: any
 
   - id: zrok-environment-of-other-release
     title: zrok environment version mismatch
@@ -438,7 +453,7 @@ signatures:
     causes:
       - cause: The environment directory, `~/.zrok` or `~/.zrok2`, was created by or copied from another major version.
     steps:
-      - do: List the installed versions and use the one that created the environment.
+      - check: List the installed versions and use the one that created the environment.
         command: which -a zrok zrok2; ls -d ~/.zrok ~/.zrok2
         run-on: the zrok host
 
@@ -461,23 +476,29 @@ signatures:
       - error performing healthcheck # zrok/cmd/zrok2/agentShareHttpHealthcheck.go
     capture: [error]
     meaning: The background agent that manages shares was unreachable or returned the logged error.
+    causes:
+      - {id: agent-not-enrolled, if: {text: [agent not enrolled]}}
+      - {id: agent-already-enrolled, if: {text: [agent already enrolled]}}
+      - {id: agent-not-enrolled-2, if: {text: [agent not enrolled, agent already enrolled]}}
+      - {id: agent-reported-version, if: {text: [agent reported version]}}
+      - {id: address-already-in, if: {text: [address already in use]}}
     steps:
-      - do: Ignore this message; `zrok2 agent unenroll` found no enrollment to remove.
-        if: {text: [agent not enrolled]}
-      - do: Keep the existing enrollment, or run `zrok2 agent unenroll` before enrolling again.
-        if: {text: [agent already enrolled]}
-      - do: Check whether the agent is running.
+      - repair: Ignore this message; `zrok2 agent unenroll` found no enrollment to remove.
+        for: agent-not-enrolled
+      - repair: Keep the existing enrollment, or run `zrok2 agent unenroll` before enrolling again.
+        for: agent-already-enrolled
+      - check: Check whether the agent is running.
         command: zrok2 agent status
         run-on: the zrok host
-        if: {not-text: [agent not enrolled, agent already enrolled]}
-      - do: Restart the agent with the same zrok version as this command.
-        if: {text: [agent reported version]}
-      - do: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` in 1.x).
-        if: {text: [address already in use]}
-      - do: If it is not running, start it.
+        for: not agent-not-enrolled-2
+      - repair: Restart the agent with the same zrok version as this command.
+        for: agent-reported-version
+      - repair: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` in 1.x).
+        for: address-already-in
+      - repair: If it is not running, start it.
         command: zrok2 agent start
         run-on: the zrok host
-        if: {not-text: [agent not enrolled, agent already enrolled]}
+        for: not agent-not-enrolled-2
 
   - id: zrok-visitor-login-failed
     title: zrok share OAuth login failed
@@ -497,24 +518,28 @@ signatures:
     retried: {limit: 10m}
     meaning: A visitor could not authenticate to the share through Google, GitHub or another provider.
     causes:
-      - cause: The visitor's email address is not on the share's allow list.
+      - id: unauthorized-email
+        cause: The visitor's email address is not on the share's allow list.
         if: {text: [unauthorized email]}
-      - cause: The frontend has no `oauth` section.
+      - id: missing-oauth-configuration
+        cause: The frontend has no `oauth` section.
         if: {text: [missing oauth configuration]}
-      - cause: The share's own OAuth settings are missing or have an invalid email pattern.
+      - id: no-oauth-cfg
+        cause: The share's own OAuth settings are missing or have an invalid email pattern.
         if: {text: [no oauth cfg, pattern glob]}
-      - cause: The provider was unreachable or rejected the request.
+      - id: user-info
+        cause: The provider was unreachable or rejected the request.
         if: {text: [user info, refresh tokens]}
     steps:
-      - do: Review the share's OAuth provider and allowed email addresses, and recreate it if they are wrong.
+      - check: Review the share's OAuth provider and allowed email addresses, and recreate it if they are wrong.
         run-on: the sharing host
-        if: {text: [unauthorized email, no oauth cfg, pattern glob]}
-      - do: Add an `oauth` section to the frontend's configuration.
+        for: unauthorized-email or no-oauth-cfg
+      - repair: Add an `oauth` section to the frontend's configuration.
         run-on: the zrok frontend's host
-        if: {text: [missing oauth configuration]}
-      - do: If no visitor can log in, check that the frontend can reach the provider, and review its `oauth` section.
+        for: missing-oauth-configuration
+      - check: If no visitor can log in, check that the frontend can reach the provider, and review its `oauth` section.
         run-on: the zrok frontend's host
-        if: {text: [user info, refresh tokens]}
+        for: user-info
 
   - id: zrok-oauth-listener-failed
     title: zrok frontend's OAuth listener failed
@@ -526,9 +551,9 @@ signatures:
       - 'oauth server error: %s' # zrok/endpoints/dynamicProxy/authOauthRouter.go
     meaning: The frontend keeps running, but visitors cannot log in to shares that require OAuth.
     steps:
-      - do: Free the port, or change `oauth.bind_address` and point `oauth.endpoint_url` or its reverse proxy there.
+      - repair: Free the port, or change `oauth.bind_address` and point `oauth.endpoint_url` or its reverse proxy there.
         run-on: the zrok frontend's host
-      - do: Restart the frontend, which does not retry automatically.
+      - repair: Restart the frontend, which does not retry automatically.
         run-on: the zrok frontend's host
         warning: restarting drops all connections to public shares through this frontend.
     samples:
@@ -563,7 +588,7 @@ signatures:
     capture: [error]
     meaning: The command is still running, but the share is unreachable.
     steps:
-      - do: Fix the logged error, then restart the share.
+      - repair: Fix the logged error, then restart the share.
         run-on: the sharing host
 
   - id: zrok-request-not-allowed

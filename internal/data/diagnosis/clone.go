@@ -33,7 +33,7 @@ func (r *Result) Clone() *Result {
 		}
 		for k, st := range d.Remediation {
 			to := &c.Remediation[k]
-			to.ReadOnly, to.Purpose, to.Risk = st.ReadOnly, st.Purpose, st.Risk
+			to.ReadOnly, to.Summary, to.Risk = st.ReadOnly, st.Summary, st.Risk
 		}
 	}
 	return clone

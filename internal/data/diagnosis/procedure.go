@@ -56,12 +56,12 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 		for n < len(steps) && steps[n].Recipe != nil && *steps[n].Recipe == *recipe {
 			n++
 		}
-		reference, before := Step{Do: cmp.Or(steps[0].Purpose, recipe.Title), Danger: steps[0].Risk}, out
+		reference, before := Step{Do: cmp.Or(steps[0].Summary, recipe.Title), Danger: steps[0].Risk}, out
 		if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
 			reference, before = out[last], out[:last]
 		}
 		reference.Do = strings.TrimRight(reference.Do, ".:") + "."
-		reference.Command = "zlog rules show " + recipe.ID
+		reference.Command, reference.Purpose = "zlog rules show "+recipe.ID, steps[0].Purpose
 		reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
 		if i := slices.IndexFunc(steps[:n], func(s Step) bool { return s.Impact == ImpactReset }); i >= 0 {
 			reference.Impact, reference.Member = ImpactReset, steps[i].Member

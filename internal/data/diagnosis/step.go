@@ -20,18 +20,36 @@ type Step struct {
 	Versions string     `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
 	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
 	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
+	Purpose  Purpose    `json:"purpose,omitempty"` // what it is for; "" if its rule does not say
 
 	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
 	ReadOnly bool   `json:"-"` // its command only looks
 	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.
-	Purpose, Risk string `json:"-"`
+	Summary, Risk string `json:"-"`
 	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
 	Setup         bool   `json:"-"` // it is from a recipe that is marked once
 	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
+	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
+
+// Purpose is what a step is for. It decides whether and where the step appears in the plan for an incident.
+type Purpose string
+
+// The purposes.
+const (
+	ToRestore     Purpose = "restore"     // brings the service back, whatever the cause
+	ToCheck       Purpose = "check"       // looks at the present state, to choose a repair
+	ToInvestigate Purpose = "investigate" // finds the cause, even after the incident
+	ToRepair      Purpose = "repair"      // removes the cause
+	ToConfirm     Purpose = "confirm"     // shows that the fix worked
+	ToPrevent     Purpose = "prevent"     // keeps the problem from returning
+)
+
+// Looks reports whether a step with the purpose only gathers information.
+func (p Purpose) Looks() bool { return p == ToCheck || p == ToInvestigate || p == ToConfirm }
 
 // Recipe identifies a procedure that "zlog rules show" prints.
 type Recipe struct {

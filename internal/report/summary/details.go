@@ -98,15 +98,13 @@ func CauseList(title string, causes []diagnosis.AlternativeCause, withChecks boo
 	return nonEmpty(s)
 }
 
-// Background returns the prevention advice and the references of d.
+// Background returns the references of d.
 func Background(d *diagnosis.Diagnosis) []Section {
-	prevention := Section{Kind: KindProse, Title: "Prevention", Label: "Prevention"}
-	prevention.add(Item{Text: d.Prevention})
 	references := Section{Kind: KindLinks, Title: "References", Label: "See"}
 	for _, url := range d.References {
 		references.add(Item{Text: url})
 	}
-	return nonEmpty(prevention, references)
+	return nonEmpty(references)
 }
 
 // DescribeRule names the rule of d, with what it concluded: "quorum-loss (critical, root cause, certain)".

@@ -10,13 +10,24 @@ import (
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
 const maxInlineSteps = 2
 
-// StepsUpToFix returns at most n steps. If the first n only look, the last of them gives way to the first that acts.
-func (a *Answer) StepsUpToFix(n int) []diagnosis.Step {
-	fix := slices.IndexFunc(a.Steps, func(s diagnosis.Step) bool { return !s.ReadOnly })
-	if fix < n || n < 2 {
-		return a.Steps[:min(len(a.Steps), n)]
+// maxNextSteps is how many steps an answer shows, not counting those that restore the service or confirm the fix.
+const maxNextSteps = 3
+
+// NextSteps returns the steps of the default answer: the first of the plan, which go on until one of them acts, and its
+// confirmation.
+func (a *Answer) NextSteps() (steps []diagnosis.Step) {
+	counted, acts := 0, false
+	for _, st := range a.Steps {
+		switch {
+		case st.Purpose == diagnosis.ToRestore || st.Purpose == diagnosis.ToConfirm:
+		case counted >= maxNextSteps && acts || counted >= 2*maxNextSteps:
+			continue
+		default:
+			counted, acts = counted+1, acts || !st.ReadOnly && !st.Purpose.Looks()
+		}
+		steps = append(steps, st)
 	}
-	return append(slices.Clone(a.Steps[:n-1]), a.Steps[fix])
+	return steps
 }
 
 // StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for

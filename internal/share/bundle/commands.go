@@ -11,7 +11,7 @@ func ruleCommands(set *rules.Set) []string {
 	var commands []string
 	var steps []rules.RemediationStep
 	for _, d := range set.Diagnoses {
-		steps = append(append(steps, d.Remedy.Get()...), d.AfterRecovery.Get()...)
+		steps = append(steps, d.Remedy.Get()...)
 		for _, c := range d.Confirm.Get() {
 			commands = append(commands, c.Command)
 		}

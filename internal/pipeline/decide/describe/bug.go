@@ -18,7 +18,9 @@ func addBugAndFix(d *diagnosis.Diagnosis, bug *rules.Bug, version string) {
 	fix := bug.NearestFix(version)
 	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
 	if fix != "" && !bug.IsAbsentFrom(version) && !slices.ContainsFunc(d.Remediation, mentionsFix) {
-		upgrade := diagnosis.Step{Do: "Upgrade to " + bug.WithProduct(fix) + " or a later patch release."}
+		upgrade := diagnosis.Step{
+			Do: "Upgrade to " + bug.WithProduct(fix) + " or a later patch release.", Purpose: diagnosis.ToPrevent,
+		}
 		if version == "" && len(bug.Fixed) > 1 {
 			upgrade.Do = "Upgrade to at least " + bug.WithProduct(textutil.Or(bug.Fixed)) +
 				", whichever is in or follows your release series."
@@ -62,6 +64,7 @@ func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 		d.Remediation = slices.Insert(d.Remediation, min(len(d.Remediation), 1), diagnosis.Step{
 			Do: "Check the version, and upgrade if it lacks the fix for " + sig.Bug.Issue +
 				", which is in " + fixed + ".",
+			Purpose: diagnosis.ToPrevent,
 		})
 	}
 }

@@ -78,6 +78,6 @@ func describeKnownCause(d *diagnosis.Diagnosis, c *finding.Linked) {
 	d.Summary = appendSentence(line.Node+" logged this at "+event.TimeOfDay(line.At)+", "+when+".",
 		rules.Fill(sig.Meaning.Get(), line.Capture))
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
-	at := rules.LineContext{Text: line.Text}
+	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	d.Remediation = slices.Concat(c.Scope.Rules.Steps(sig.Steps.Get(), line.Capture, at), d.Remediation)
 }

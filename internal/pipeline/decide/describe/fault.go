@@ -22,9 +22,6 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	text := c.Scope.Rules.FaultText(fault.ID)
 	summary := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary)
 	steps := text.Steps.Get()
-	if after := text.ResolvedSteps.Get(); c.Status == diagnosis.Resolved && len(after) > 0 {
-		steps = after
-	}
 	d.Headline = headline
 	if fault.Reason != nil && summary == "" {
 		summary = fault.Reason.Meaning.Get()
@@ -42,9 +39,8 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	}
 	d.Alternatives = []diagnosis.AlternativeCause{}
 	d.Confirm = []diagnosis.Confirm{}
-	d.AfterRecovery = false
 	installation := commonInstallation(nodes, fault.Place.Names()...)
-	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation}
+	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation, Shows: sharedCauses(c)}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	}

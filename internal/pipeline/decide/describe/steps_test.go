@@ -139,7 +139,9 @@ func TestSteps_VersionsAndValues(t *testing.T) {
 		c.Incident.Services = entities("s8", "s9")
 		return inferredValues(c)(name)
 	}
-	answered := func(log string, options ...option) any { return answeredQuestions(linked(log, options...)) }
+	answered := func(log string, options ...option) any {
+		return sharedCauses(linked(log, options...))(rules.PeerErrorUnknown, "") == rules.Refuted
+	}
 	check(t, []row{
 		{"an old controller", fitted("failed 0 version=v1.6.0"), "[old<2.0.0]"},
 		{"a recipe omits a settled version", fitted("failed 0 version=v2.0.0"), "[new]"},
@@ -152,10 +154,9 @@ func TestSteps_VersionsAndValues(t *testing.T) {
 		{"the only router", inferred("router", "failed 0 peer=r1"), "r1"},
 		{"not one of two", inferred("router", "failed 0 peer=r1; failed 0 peer=r2"), ""},
 		{"the only address", inferred("host", "failed 0 1 1 peer=r1 port=1; failed 2 peer=r2"), "r1"},
-		{"a recovery need not be checked", answered("failed 0", resolved), list(rules.AsksRecovery)},
-		{"nor a reason that the peer logged", answered("failed 0 peer=r1; notice@r1 0", incident("notice")), list(rules.AsksPeerReason)},
-		{"or that the host logged", answered("failed 0 at=host error=x", incident()), list(rules.AsksPeerReason)},
-		{"a symptom is no reason", answered("failed 0 peer=r1 at=host; vague@r1 0", incident("vague")), "[]"},
+		{"the peer logged its error", answered("failed 0 peer=r1; notice@r1 0", incident("notice")), true},
+		{"or the host did", answered("failed 0 at=host error=x", incident()), true},
+		{"a symptom is no reason", answered("failed 0 peer=r1 at=host; vague@r1 0", incident("vague")), false},
 	})
 }
 

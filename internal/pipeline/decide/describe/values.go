@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -55,45 +54,6 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	}
 	return rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
-		Answered: answeredQuestions(c), Refuted: refutedPremises(c),
+		Shows: sharedCauses(c),
 	}
-}
-
-// answeredQuestions returns what no step for c needs to ask.
-func answeredQuestions(c *finding.Linked) (answered []rules.Question) {
-	if c.Status == diagnosis.Resolved {
-		answered = append(answered, rules.AsksRecovery)
-	}
-	if c.Incident == nil {
-		return answered
-	}
-	peers := inventory.Union(c.Incident.Lead().Targets)
-	for service := range peers.OfKind(inventory.Service) {
-		peers.Add(service.Providers().OfKind(inventory.Tunneler).Sorted()...)
-	}
-	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
-	atHost := func(m *event.Match) bool { return m.Capture("at") == "host" && m.Capture("error") != "" }
-	if slices.ContainsFunc(c.Incident.Members[1:], atPeer) || slices.ContainsFunc(c.Lines, atHost) {
-		answered = append(answered, rules.AsksPeerReason)
-	}
-	return answered
-}
-
-// refutedPremises returns what no cause or step for c may take for granted. A server that refuses connections is down
-// at times, whatever else it accepts.
-func refutedPremises(c *finding.Linked) (refuted []rules.Premise) {
-	if c.Status != diagnosis.Resolved && !c.From.IsZero() && c.Last.Sub(c.From.Time) > time.Minute {
-		refuted = append(refuted, rules.JustBegan)
-	}
-	inc := c.Incident
-	if inc == nil || inc.Lead().Class == rules.Refused {
-		return refuted
-	}
-	if inc.Lead().Own || c.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time) {
-		refuted = append(refuted, rules.ServerDown)
-	}
-	if len(inc.OnlineRouters) > 0 {
-		refuted = append(refuted, rules.RouterOffline)
-	}
-	return refuted
 }

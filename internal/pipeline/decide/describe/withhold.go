@@ -25,7 +25,7 @@ func withhold(before []diagnosis.Step, missing diagnosis.Step, home rules.Detect
 		for len(before) > 0 && before[len(before)-1].Recipe != nil && *before[len(before)-1].Recipe == *recipe {
 			before = before[:len(before)-1]
 		}
-		notice = diagnosis.Step{Do: cmp.Or(missing.Purpose, recipe.Title)}
+		notice = diagnosis.Step{Do: cmp.Or(missing.Summary, recipe.Title), Purpose: missing.Purpose}
 		if last := len(before) - 1; last >= 0 && before[last].Command == "" && strings.HasSuffix(before[last].Do, ":") {
 			notice = before[last] // it introduces the recipe
 			before = before[:last]

@@ -1,0 +1,142 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A question asks about a shared cause of a finding. host is where a step for that cause is run, or "".
+type question struct {
+	*finding.Linked
+	host string
+}
+
+// A test says when the logs confirm a shared cause, and when they refute it. Either may be nil.
+type test struct{ confirms, refutes func(question) bool }
+
+// tests has the shared causes that the history decides. All others stay open.
+var tests = map[rules.SharedCause]test{
+	rules.Resolved:         {question.isOver, func(q question) bool { return !q.isOver() }},
+	rules.JustBegan:        {nil, question.hasLasted},
+	rules.PeerErrorUnknown: {nil, question.hasErrorOfPeer},
+	rules.Stopped:          {question.isHostDown, question.isHostRunning},
+	rules.Restarted:        {nil, question.followsNoStart},
+	rules.ClockWrong:       {question.isMisdated, question.isRejectedByOthers},
+	rules.Loopback:         {question.dialsLoopback, question.dialsOtherAddress},
+	rules.ServerDown:       {nil, question.isServerUp},
+	rules.RouterOffline:    {nil, question.areRoutersOnline},
+}
+
+// sharedCauses returns what the history shows about each shared cause of c.
+func sharedCauses(c *finding.Linked) func(rules.SharedCause, string) rules.Truth {
+	return func(cause rules.SharedCause, host string) rules.Truth {
+		switch t, q := tests[cause], (question{c, host}); {
+		case t.confirms != nil && t.confirms(q):
+			return rules.Confirmed
+		case t.refutes != nil && t.refutes(q):
+			return rules.Refuted
+		}
+		return rules.Open
+	}
+}
+
+func (q question) isOver() bool { return q.Status == diagnosis.Resolved }
+
+// hasLasted reports whether the failures have outlasted the minute for which a step may advise waiting.
+func (q question) hasLasted() bool { return !q.From.IsZero() && q.Last.Sub(q.From.Time) > time.Minute }
+
+// hasErrorOfPeer reports whether the other side's error is part of the incident.
+func (q question) hasErrorOfPeer() bool {
+	if q.Incident == nil {
+		return false
+	}
+	peers := inventory.Union(q.Incident.Lead().Targets)
+	for service := range peers.OfKind(inventory.Service) {
+		peers.Add(service.Providers().OfKind(inventory.Tunneler).Sorted()...)
+	}
+	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
+	atHost := func(m *event.Match) bool { return m.Capture("at") == "host" && m.Capture("error") != "" }
+	return slices.ContainsFunc(q.Incident.Members[1:], atPeer) || slices.ContainsFunc(q.Lines, atHost)
+}
+
+// hosts returns the names in the place of a step, such as "ctrl2 and ctrl3, as root".
+func (q question) hosts() []string {
+	return strings.Split(strings.ReplaceAll(strings.TrimSuffix(q.host, ", as root"), " and ", ", "), ", ")
+}
+
+// isHostDown reports whether the log of each host ends with a shutdown.
+func (q question) isHostDown() bool {
+	return generic.Every(q.hosts(), func(name string) bool {
+		return q.Scope.History.PeriodsOf(name).Last().State == diagnosis.MemberStopped
+	})
+}
+
+// isHostRunning reports whether each host logged until the last failure, and did not exit afterward.
+func (q question) isHostRunning() bool {
+	return !q.Last.IsZero() && generic.Every(q.hosts(), func(name string) bool {
+		periods := q.Scope.History.PeriodsOf(name)
+		return periods.At(q.Last.Add(-event.Nearby)).IsProven() && periods.Last().State == diagnosis.MemberRunning &&
+			q.Last.Sub(q.From.Time) > event.Nearby
+	})
+}
+
+// followsNoStart reports whether the failures went on for longer than a restart disturbs, and no node started then.
+func (q question) followsNoStart() bool {
+	since := q.Last.Add(-event.Related)
+	return !q.From.IsZero() && q.From.Before(since) && generic.Every(q.Nodes, func(name string) bool {
+		return q.Scope.History.NextStart(name, since).IsZero()
+	})
+}
+
+func (q question) isMisdated() bool { return q.Incident != nil && q.Incident.Lead().Displaced }
+
+// isRejectedByOthers reports whether several nodes find the same certificate invalid, each by its own clock.
+func (q question) isRejectedByOthers() bool {
+	observers := inventory.Set{}
+	for i := 0; q.Incident != nil && i < len(q.Incident.Members); i++ {
+		if f := q.Incident.Members[i]; f.Class == rules.Trust || f.Class == rules.TLS || i == 0 {
+			observers = inventory.Union(observers, f.Observers)
+		}
+	}
+	return len(observers) > 1
+}
+
+// dialedHosts returns the hosts to which the failing connections of the incident's fault lead.
+func (q question) dialedHosts() (hosts []string) {
+	if q.Incident != nil && q.Incident.Fault != nil {
+		if host, _ := failingAddress(q.Scope.Rules, q.Incident.Fault.Edges); host != "" {
+			return []string{host}
+		}
+	}
+	if len(q.Lines) > 0 {
+		if host, _ := q.Scope.Rules.AddressIn(q.LastLine().Text); host != "" {
+			return []string{host}
+		}
+	}
+	return nil
+}
+
+func (q question) dialsLoopback() bool {
+	return slices.ContainsFunc(q.dialedHosts(), inventory.IsLoopback)
+}
+func (q question) dialsOtherAddress() bool { return len(q.dialedHosts()) > 0 }
+
+// isServerUp reports whether the fault is the host's own, or the server accepted other dials. A server that refuses
+// connections is down at times, whatever else it accepts from the same host.
+func (q question) isServerUp() bool {
+	inc := q.Incident
+	return inc != nil && inc.Lead().Class != rules.Refused &&
+		(inc.Lead().Own || q.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time))
+}
+
+func (q question) areRoutersOnline() bool {
+	return q.Incident != nil && len(q.Incident.OnlineRouters) > 0
+}

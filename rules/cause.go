@@ -1,0 +1,239 @@
+package rules
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// Cause is a possible cause of a problem, and how to check for it. Without a text, it only names a condition for steps.
+type Cause struct {
+	ID          string   `yaml:"id" json:"id,omitempty"` // by which steps refer to it
+	Cause       string   `yaml:"cause" json:"cause"`
+	Check       string   `yaml:"check" json:"check"`
+	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // confirms or refutes it
+	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that confirm it, but never refute it
+	After       []string `yaml:"after" json:"after,omitempty"`               // changes that make it the most likely
+	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
+	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the logs at hand confirm the cause
+
+	Stage   string `yaml:",stage" json:"-"`   // use if: {state: STAGE-fails}
+	Assumes string `yaml:",assumes" json:"-"` // use if: {state: NAME}
+}
+
+// String returns the cause with its conditions and its check.
+func (c Cause) String() string {
+	if c.If != nil {
+		c.Cause = c.If.prefixWithConditions(c.Cause)
+	}
+	if c.Check == "" {
+		return c.Cause
+	}
+	return c.Cause + ": " + c.Check
+}
+
+// Truth is what the logs show about a cause.
+type Truth int
+
+// The truths, in ascending order.
+const (
+	Refuted Truth = iota - 1
+	Open
+	Confirmed
+)
+
+// A SharedCause is a cause that any rule can refer to, and that more than the rule's own line decides.
+type SharedCause string
+
+// The shared causes, except those of the stages. docs/rules.md says what decides each.
+const (
+	AnyCause         SharedCause = "any"
+	Resolved         SharedCause = "resolved"
+	JustBegan        SharedCause = "just-began"
+	ErrorUnknown     SharedCause = "error-unknown"
+	PeerErrorUnknown SharedCause = "peer-error-unknown"
+	Stopped          SharedCause = "stopped"
+	Restarted        SharedCause = "restarted"
+	ClockWrong       SharedCause = "clock-wrong"
+	Loopback         SharedCause = "loopback"
+	ServerDown       SharedCause = "server-down"
+	RouterOffline    SharedCause = "router-offline"
+)
+
+// stages are those of a network request, in order. Each has a shared cause, which is its name with stageSuffix.
+var stages = []string{"dns", "connect", "tls", "response"}
+
+const stageSuffix = "-fails"
+
+// SharedCauses lists the shared causes.
+var SharedCauses = []SharedCause{
+	AnyCause, Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, Stopped, Restarted, ClockWrong, Loopback, ServerDown,
+	RouterOffline, "dns-fails", "connect-fails", "tls-fails", "response-fails",
+}
+
+// parseCauses reads one entry of `for` or `state`: "a", "a or b", or either of them after "not".
+func parseCauses(entry string) (ids []string, negated bool) {
+	entry, negated = strings.CutPrefix(entry, "not ")
+	return strings.Split(entry, " or "), negated
+}
+
+// Requires reports whether a shared cause is a condition of c.
+func (c *Cause) Requires(shared SharedCause) bool {
+	return c.If != nil && slices.Contains(c.If.State, string(shared))
+}
+
+// bindCauses gives each step the conditions of the causes that it is for, so that it keeps its meaning if a later file
+// replaces the causes. It then removes the causes without a text.
+func bindCauses(causes *Lazy[[]Cause], steps *Lazy[[]RemediationStep]) {
+	if !strings.Contains(causes.data, `"id":`) {
+		return
+	}
+	named, list := causes.Get(), steps.Get()
+	for i := range list {
+		st := &list[i]
+		for _, c := range named {
+			if c.ID != "" && st.refersTo(c.ID) && st.cause(c.ID) == nil {
+				st.Causes = append(st.Causes, Cause{ID: c.ID, If: c.If, ConfirmedBy: c.ConfirmedBy})
+			}
+		}
+	}
+	steps.set(list)
+	causes.set(slices.DeleteFunc(named, func(c Cause) bool { return c.Cause == "" && c.ID != "" }))
+}
+
+// judgeShared returns what the logs show about a shared cause. host is where a step for it is run, or "".
+func (l *LineContext) judgeShared(id, host string) Truth {
+	if stage, isStage := strings.CutSuffix(id, stageSuffix); isStage && l.passedStage(stage) {
+		return Refuted
+	}
+	if truth, isSettled := l.settled[id]; isSettled || l.Shows == nil {
+		return truth
+	}
+	return l.Shows(SharedCause(id), host)
+}
+
+// passedStage reports whether the line proves that a stage succeeded.
+func (l *LineContext) passedStage(stage string) bool {
+	from := slices.Index(stages, stage)
+	return from >= 0 && slices.ContainsFunc(l.set.clues.Stages, func(t Term) bool {
+		return slices.Contains(stages[from:], t.Name) && cachedExpr(t.Value).matches(l.Text)
+	})
+}
+
+// judgeCause returns what the logs show about c, and the part of its condition that a reader must check.
+func (l *LineContext) judgeCause(c *Cause) (Truth, Guard) {
+	a := l.checkApplicability(c.If)
+	state := Open
+	if c.If != nil {
+		state, _ = l.judgeAll(c.If.State, &RemediationStep{})
+	}
+	switch {
+	case a.ruledOut || state == Refuted:
+		return Refuted, a.open
+	case a.open.clause() == "" && (a.confirmed || state == Confirmed || l.containsAny(c.ConfirmedBy)):
+		return Confirmed, a.open
+	}
+	return l.settled[c.ID], a.open
+}
+
+// judgeAll evaluates entries of `for` or `state` for a step. One that is refuted refutes all. Otherwise one that is
+// confirmed confirms them, unless it is negated: that another cause is refuted proves nothing.
+func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth Truth, open Guard) {
+	for _, entry := range entries {
+		ids, negated := parseCauses(entry)
+		best, unknown := Refuted, Guard{}
+		for _, id := range ids {
+			one, rest := l.judgeFor(id, st)
+			if best = max(best, one); one == Open {
+				unknown.addTests(rest)
+			}
+		}
+		if negated {
+			best, unknown = min(-best, Open), Guard{NotText: unknown.Text}
+		}
+		if best == Refuted {
+			return Refuted, open
+		} else if best == Open {
+			open.addTests(unknown)
+		}
+		truth = max(truth, best)
+	}
+	if open.clause() != "" {
+		return Open, open
+	}
+	return truth, open
+}
+
+// judgeFor evaluates one of the causes of a step.
+func (l *LineContext) judgeFor(id string, st *RemediationStep) (Truth, Guard) {
+	if c := st.cause(id); c != nil {
+		return l.judgeCause(c)
+	}
+	host := ""
+	if l.value != nil {
+		host = Fill(st.RunOn, l.value)
+	}
+	return l.judgeShared(id, host), Guard{}
+}
+
+// addTests adds to g the tests of the line that are in more.
+func (g *Guard) addTests(more Guard) {
+	for _, list := range []struct{ to, from *[]string }{
+		{&g.Text, &more.Text}, {&g.NotText, &more.NotText}, {&g.Field, &more.Field},
+	} {
+		for _, text := range *list.from {
+			textutil.AppendUnique(list.to, text)
+		}
+	}
+}
+
+// settle decides a cause whose own condition leaves it open.
+func (l *LineContext) settle(id string, truth Truth) {
+	settled := map[string]Truth{id: truth}
+	maps.Copy(settled, l.settled) // copies of l share the map
+	l.settled = settled
+}
+
+// classifyCauses returns the causes that the logs point to and those that remain possible. A condition that the log
+// does not decide becomes part of the cause's text. If other lines refute all causes but one, that one is confirmed.
+func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
+	var hasRefuted, hasOpen bool
+	alone := *l
+	alone.Shows = nil
+	for _, c := range list {
+		truth, open := l.judgeCause(&c)
+		if truth == Refuted {
+			byLine, _ := alone.judgeCause(&c)
+			hasRefuted = hasRefuted || byLine != Refuted
+			continue
+		}
+		hasOpen = hasOpen || open.clause() != ""
+		c.Cause, c.Confirmed, c.ConfirmedBy = open.prefixWithConditions(c.Cause), truth == Confirmed, nil
+		c.If = &Guard{State: copyOf(c.If).State}
+		if !l.canRunCommandsIn(c.Check) {
+			c.Check = ""
+		}
+		switch {
+		case c.Confirmed:
+			confirmed = append(confirmed, c)
+		case slices.Contains(c.After, l.Change): // the change suggests it, but may be a coincidence
+			possible = slices.Insert(possible, 0, c)
+		default:
+			possible = append(possible, c)
+		}
+	}
+	if hasRefuted && !hasOpen && len(confirmed) == 0 && len(possible) == 1 {
+		if possible[0].Confirmed = true; possible[0].ID != "" {
+			l.settle(possible[0].ID, Confirmed)
+		}
+		return possible, nil
+	}
+	if len(confirmed) > 1 { // the line fits them all, so it establishes none
+		for i := range confirmed {
+			confirmed[i].Confirmed = false
+		}
+	}
+	return confirmed, possible
+}

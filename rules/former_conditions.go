@@ -1,0 +1,127 @@
+package rules
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+)
+
+// This file translates, when a rule is loaded, the other ways in which rule files can state the conditions of causes
+// and steps. The engine knows only a cause with its `if`, and a step with its `for` and its purpose.
+
+// formerQuestions has, for each value of `finds`, the shared cause that the step is for.
+var formerQuestions = map[string]SharedCause{
+	"reason": ErrorUnknown, "peer-reason": PeerErrorUnknown, "running": Stopped, "recovery": "not " + Resolved,
+}
+
+// ownCause is the ID of the cause that a step has if it tests the line itself.
+const ownCause = "its-own-condition"
+
+// upgrade moves the former conditions of a cause into its `if`.
+func (c *Cause) upgrade() {
+	rest, texts := cutOpeningCondition(c.Cause, ": ")
+	if c.Stage == "" && c.Assumes == "" && texts == nil {
+		return
+	}
+	c.If = copyOf(c.If)
+	if len(c.If.Text) == 0 {
+		c.Cause, c.If.Text = rest, texts
+	}
+	c.If.State = append(c.If.State, formerStates(c.Stage, c.Assumes)...)
+	c.Stage, c.Assumes = "", ""
+}
+
+// upgradeConditions moves the former conditions of a step into its `for`.
+func (s *RemediationStep) upgradeConditions() {
+	s.For = append(s.For, formerStates(s.Stage, s.Assumes)...)
+	if s.Finds != "" {
+		s.For = append(s.For, string(cmp.Or(formerQuestions[s.Finds], SharedCause(s.Finds))))
+	}
+	if s.Always {
+		s.For = append(s.For, string(AnyCause))
+	}
+	own := Cause{ID: ownCause, If: &Guard{}, ConfirmedBy: s.ConfirmedBy}
+	if g := s.If; g != nil {
+		own.If.Text, own.If.NotText, own.If.Field = g.Text, g.NotText, g.Field
+		g.Text, g.NotText, g.Field = nil, nil, nil
+	}
+	if rest, texts := cutOpeningCondition(s.Do, ", "); texts != nil && len(own.If.Text) == 0 {
+		s.Do, own.If.Text = Capitalize(rest), texts
+	}
+	if len(own.ConfirmedBy) > 0 || own.If.clause() != "" {
+		s.For, s.Causes = append(s.For, ownCause), append(s.Causes, own)
+	}
+}
+
+func formerStates(stage, assumes string) (states []string) {
+	if stage != "" {
+		states = append(states, stage+stageSuffix)
+	}
+	if assumes != "" {
+		states = append(states, assumes)
+	}
+	return states
+}
+
+// withStepsAfterRecovery returns steps, with others taking their place once the problem is resolved.
+func withStepsAfterRecovery(steps, after []RemediationStep) []RemediationStep {
+	for i := range steps {
+		steps[i].For = append(steps[i].For, string("not "+Resolved))
+	}
+	for i := range after {
+		after[i].For = append(after[i].For, string(Resolved))
+		after[i].Purpose = diagnosis.ToInvestigate
+	}
+	return append(steps, after...)
+}
+
+// upgradeSteps moves `after-recovery` and `prevention` into the remedy, where they replace what is there for them.
+func (dg *Diagnosis) upgradeSteps() {
+	if after := dg.AfterRecovery.Get(); len(after) > 0 {
+		dg.Remedy.set(withStepsAfterRecovery(dg.Remedy.Get(), after))
+	}
+	if dg.Prevention != "" {
+		prevents := func(st RemediationStep) bool { return st.Purpose == diagnosis.ToPrevent }
+		advice := RemediationStep{Do: dg.Prevention, Purpose: diagnosis.ToPrevent}
+		dg.Remedy.set(append(slices.DeleteFunc(dg.Remedy.Get(), prevents), advice))
+	}
+	dg.AfterRecovery, dg.Prevention = Lazy[[]RemediationStep]{}, ""
+}
+
+// quoteOpening and ifOpening match opening words that are a condition: "`EOF`: the peer hung up", "With `EOF`, …".
+// keptOpening matches those that also belong to the sentence.
+var (
+	quoteOpening = textutil.LazyRegexp("^(?:[Ww]ith |[Ff]or )?((?:`[^`]+`(?: \\([^)]*\\))?(?:, or |, | or )?)+)(: |, )")
+	ifOpening    = textutil.LazyRegexp(
+		"^If (?:the text|the line|the reason|it|`error`) (?:says|has|is|speaks of|ends in) " +
+			"(`[^`]+`(?:(?:, or |, | or )`[^`]+`)*)(, )",
+	)
+	keptOpening = textutil.LazyRegexp("^with (`[^`]+`)[^:]*(: )")
+	backquoted  = textutil.LazyRegexp("`([^`]+)`")
+)
+
+// cutOpeningCondition returns the log texts that the opening words of a sentence quote, if those end in separator, and
+// the sentence without them.
+func cutOpeningCondition(sentence, separator string) (rest string, texts []string) {
+	if !strings.Contains(sentence, "`") {
+		return sentence, nil
+	}
+	for _, form := range []*regexp.Regexp{quoteOpening(), ifOpening(), keptOpening()} {
+		m := form.FindStringSubmatch(sentence)
+		if m == nil || m[2] != separator {
+			continue
+		}
+		for _, quote := range backquoted().FindAllStringSubmatch(m[1], -1) {
+			texts = append(texts, quote[1])
+		}
+		if form == keptOpening() {
+			return sentence, texts
+		}
+		return sentence[len(m[0]):], texts
+	}
+	return sentence, nil
+}

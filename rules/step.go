@@ -1,0 +1,145 @@
+package rules
+
+import (
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// A RemediationStep is one step of a procedure, or a reference to a recipe.
+type RemediationStep struct {
+	Do       string               `yaml:"do"` // the instruction, if it has no particular purpose
+	Purpose  diagnosis.Purpose    `yaml:"-" json:",omitempty"`
+	Command  string               `yaml:"command"`
+	RunOn    string               `yaml:"run-on,machine"` // the host on which to perform the step
+	Warning  string               `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
+	Versions string               `yaml:"versions"`       // the OpenZiti versions that it applies to
+	Impact   diagnosis.StepImpact `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
+	Member   string               `yaml:"member"`         // that member; by default, each affected node
+	Recipe   string               `yaml:"recipe"`         // a recipe to insert, which Do and Warning summarize
+	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
+
+	If     *Guard   `yaml:"if" json:",omitempty"`    // the programs, platforms, versions and values that it is for
+	For    []string `yaml:"for" json:",omitempty"`   // the causes that it is for: "a", "a or b", "not a"
+	Risky  bool     `yaml:"risky" json:",omitempty"` // it widens access, grants privileges or deletes something
+	Causes []Cause  `yaml:"-" json:",omitempty"`     // the rule's own causes in For; see bindCauses
+
+	// Each of these is Do with a purpose.
+	Restore     string `yaml:"restore" json:"-"`     // an instruction that brings the service back, whatever the cause
+	Check       string `yaml:"check" json:"-"`       // an instruction that looks at the present state
+	Investigate string `yaml:"investigate" json:"-"` // an instruction that finds the cause, even after the incident
+	Repair      string `yaml:"repair" json:"-"`      // an instruction that removes the cause
+	Confirm     string `yaml:"confirm" json:"-"`     // an instruction that shows that the fix worked
+	Prevent     string `yaml:"prevent" json:"-"`     // an instruction that keeps the problem from returning
+
+	ConfirmedBy []string `yaml:",confirmed-by" json:"-"` // use for, and a cause with confirmed-by
+	Finds       string   `yaml:",finds" json:"-"`        // use for
+	Assumes     string   `yaml:",assumes" json:"-"`      // use for
+	Always      bool     `yaml:",always" json:"-"`       // use for: any
+	Stage       string   `yaml:",stage" json:"-"`        // use for: STAGE-fails
+}
+
+// readNode implements nodeReader.
+func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
+	type plain RemediationStep
+	d.read(n, (*plain)(s))
+	for _, in := range []struct {
+		text    string
+		purpose diagnosis.Purpose
+	}{
+		{s.Restore, diagnosis.ToRestore}, {s.Check, diagnosis.ToCheck}, {s.Investigate, diagnosis.ToInvestigate},
+		{s.Repair, diagnosis.ToRepair}, {s.Confirm, diagnosis.ToConfirm}, {s.Prevent, diagnosis.ToPrevent},
+	} {
+		if in.text != "" && s.Do != "" {
+			d.fail(n, "%s: a step has one instruction; make this a step of its own", in.purpose)
+		} else if in.text != "" {
+			s.Do, s.Purpose = in.text, in.purpose
+		}
+	}
+	if s.Impact == impactReset {
+		s.Impact = diagnosis.ImpactReset
+	}
+	s.upgradeConditions()
+}
+
+// refersTo reports whether the `for` of the step mentions a cause.
+func (s *RemediationStep) refersTo(id string) bool {
+	return slices.ContainsFunc(s.For, func(entry string) bool {
+		ids, _ := parseCauses(entry)
+		return slices.Contains(ids, id)
+	})
+}
+
+// isFor reports whether one entry of the `for` of the step is exactly a shared cause.
+func (s *RemediationStep) isFor(shared SharedCause) bool {
+	return slices.Contains(s.For, string(shared))
+}
+
+// cause returns the rule's own cause with an ID, or nil.
+func (s *RemediationStep) cause(id string) *Cause {
+	if i := slices.IndexFunc(s.Causes, func(c Cause) bool { return c.ID == id }); i >= 0 {
+		return &s.Causes[i]
+	}
+	return nil
+}
+
+// decidingCheck returns the index of the check that list[i] follows, with only risky steps in between, or -1.
+func decidingCheck(list []RemediationStep, i int) int {
+	for i--; i >= 0 && list[i].Risky; {
+		i--
+	}
+	if i >= 0 && list[i].Purpose.Looks() {
+		return i
+	}
+	return -1
+}
+
+// isAnswered reports whether a step checks for a shared cause that is confirmed already.
+func (l *LineContext) isAnswered(st *RemediationStep) bool {
+	shared := slices.DeleteFunc(slices.Clone(st.For), func(entry string) bool {
+		ids, _ := parseCauses(entry)
+		return st.cause(ids[0]) != nil
+	})
+	truth, _ := l.judgeAll(shared, st)
+	return st.Purpose == diagnosis.ToCheck && truth == Confirmed
+}
+
+// withOpenTests returns a step whose condition also has the tests that its causes leave to the reader.
+func (s RemediationStep) withOpenTests(form, tests Guard) RemediationStep {
+	form.addTests(tests)
+	s.If = &form
+	return s
+}
+
+// selectSteps returns the steps that the logs do not rule out, with only their open conditions, and how many at the
+// front are for a confirmed cause. No step moves ahead of one with a risk or of a recipe, which it may depend on.
+func (l *LineContext) selectSteps(list []RemediationStep) (steps []RemediationStep, confirmed int) {
+	movable := true
+	lastCheck := -1 // the check that the last of steps is or follows
+	for i, st := range list {
+		form := l.checkApplicability(st.If)
+		truth, tests := l.judgeAll(st.For, &st)
+		isDecided := st.Risky && lastCheck >= 0 && lastCheck == decidingCheck(list, i)
+		isUnproven := st.Risky && truth != Confirmed && !st.isFor(AnyCause) && !isDecided && !l.partial
+		if form.ruledOut || truth == Refuted || isUnproven || l.isAnswered(&st) {
+			continue
+		}
+		st = st.withOpenTests(form.open, tests)
+		if !st.Risky {
+			lastCheck = i
+		}
+		hasRisk := st.Risky || st.Warning != "" || st.Impact != "" || st.Recipe != ""
+		isConfirmed := truth == Confirmed && st.If.clause() == ""
+		switch isNext := confirmed == len(steps); {
+		case isNext && (isConfirmed || isDecided):
+			steps, confirmed = append(steps, st), confirmed+1
+		case isConfirmed && movable && !hasRisk:
+			steps, confirmed, lastCheck = slices.Insert(steps, confirmed, st), confirmed+1, -1
+		default:
+			steps, movable = append(steps, st), movable && !hasRisk
+		}
+	}
+	return steps, confirmed
+}

@@ -1,0 +1,66 @@
+package rules
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestSteps_Selection(t *testing.T) {
+	const causes = `causes: [{id: denied, cause: x, if: {text: denied}}, {id: full, if: {text: disk full}}, {id: guess, cause: y}]`
+	for _, c := range []struct {
+		name, steps, line string
+		shows             map[SharedCause]Truth
+		want              string
+	}{
+		{"a confirmed cause comes first, and a refuted one goes",
+			`[{check: A}, {repair: B, for: full}, {repair: C, for: denied}]`, "denied", nil, "C A"},
+		{"one of several causes", `[{check: A}, {repair: B, for: full or denied}]`, "denied", nil, "B A"},
+		{"another cause", `[{repair: A, for: not denied}, {repair: B, for: not full}]`, "denied", nil, "B"},
+		{"without a line, the reader tests it", `[{repair: A, for: full}]`, "", nil, "If the message contains `disk full`: A"},
+		{"nothing passes a step with a warning", `[{repair: A, warning: w}, {repair: B, for: denied}]`, "denied", nil, "A B"},
+		{"a risky step follows its check", `[{check: A}, {repair: B, risky: true}]`, "x", nil, "A B"},
+		{"it goes with its check",
+			`[{repair: A}, {check: B, for: peer-error-unknown}, {repair: C, risky: true}]`, "x",
+			map[SharedCause]Truth{PeerErrorUnknown: Refuted}, "A"},
+		{"another check does not decide it",
+			`[{check: A}, {check: B, for: full}, {repair: C, risky: true}]`, "x", nil, "A"},
+		{"an open cause does not justify it", `[{repair: A}, {repair: B, risky: true, for: guess}]`, "x", nil, "A"},
+		{"a confirmed one does", `[{repair: A}, {repair: B, risky: true, for: denied}]`, "denied", nil, "A B"},
+		{"a running process is not started", `[{check: A, for: stopped}, {repair: B, for: stopped}, {repair: C}]`, "x",
+			map[SharedCause]Truth{Stopped: Refuted}, "C"},
+		{"a check that is answered goes", `[{check: A, for: stopped}, {repair: B, for: stopped}, {repair: C}]`, "x",
+			map[SharedCause]Truth{Stopped: Confirmed}, "B C"},
+
+		// The former keys.
+		{"if.text", `[{do: A}, {do: B, if: {text: full}}, {do: C, if: {text: denied}}]`, "denied", nil, "C A"},
+		{"if.not-text", `[{do: A, if: {not-text: denied}}, {do: B, if: {not-text: full}}]`, "denied", nil, "B"},
+		{"confirmed-by", `[{do: A}, {do: B, confirmed-by: full}, {do: C, confirmed-by: denied}]`, "denied", nil, "C A B"},
+		{"opening words", `[{do: "With 'full', a"}, {do: "With 'denied', b"}]`, "denied", nil, "B"},
+		{"assumes and finds", `[{do: A, assumes: server-down}, {do: B, finds: recovery}, {do: C, finds: reason}]`, "x",
+			map[SharedCause]Truth{ServerDown: Refuted, Resolved: Confirmed}, "C"},
+	} {
+		sig := decoded[Signature](t, "{"+causes+", steps: "+c.steps+"}")
+		at := LineContext{Text: c.line, Shows: func(cause SharedCause, _ string) Truth { return c.shows[cause] }}
+		var got []string
+		for _, st := range newSet().Steps(sig.Steps.Get(), noValues, at) {
+			got = append(got, st.Do)
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestSteps_FormerKeysOfDiagnosis(t *testing.T) {
+	dg := decoded[Diagnosis](t, `{remedy: [{do: Fix.}], after-recovery: [{do: Look.}], prevention: Avoid.}`)
+	for truth, want := range map[Truth]string{Refuted: "Fix. Avoid.prevent", Confirmed: "Look.investigate Avoid.prevent"} {
+		var got []string
+		at := LineContext{Shows: func(SharedCause, string) Truth { return truth }}
+		for _, st := range newSet().Steps(dg.Remedy.Get(), noValues, at) {
+			got = append(got, st.Do+string(st.Purpose))
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("resolved is %d: got %q, want %q", truth, got, want)
+		}
+	}
+}
