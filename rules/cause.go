@@ -59,6 +59,7 @@ const (
 	ClockWrong       SharedCause = "clock-wrong"
 	Loopback         SharedCause = "loopback"
 	ServerDown       SharedCause = "server-down"
+	OthersSucceed    SharedCause = "others-succeed"
 	RouterOffline    SharedCause = "router-offline"
 )
 
@@ -70,7 +71,7 @@ const stageSuffix = "-fails"
 // SharedCauses lists the shared causes.
 var SharedCauses = []SharedCause{
 	AnyCause, Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, Stopped, Restarted, ClockWrong, Loopback, ServerDown,
-	RouterOffline, "dns-fails", "connect-fails", "tls-fails", "response-fails",
+	OthersSucceed, RouterOffline, "dns-fails", "connect-fails", "tls-fails", "response-fails",
 }
 
 // parseCauses reads one entry of `for` or `state`: "a", "a or b", or either of them after "not".

@@ -117,7 +117,7 @@ func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 }
 
 // Describe combines a signature and a reason, either of which may be nil. The steps for a confirmed cause come first,
-// and those for an error that does not say what is wrong come last.
+// and those for an error that does not say what is wrong are needed only if the signature has no fix.
 func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
 	at.set, at.value = s, value
@@ -175,6 +175,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	explainsError := slices.ContainsFunc(confirmed, func(c Cause) bool { return !c.Requires("tls" + stageSuffix) })
 	if explainsError || !namesCause && !sig.Symptom {
 		first = len(steps)
+	}
+	if r != nil && !namesCause && !sig.Symptom && slices.ContainsFunc(steps, s.acts) { // they would only repeat the rule's
+		m.Steps = nil
 	}
 	m.Steps = slices.Concat(at.fillFromLine(steps[:first], value), m.Steps, at.fillFromLine(steps[first:], value))
 	if sig.Bug != nil {

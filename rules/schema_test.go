@@ -159,7 +159,7 @@ func (b *schemaBuilder) structure(t reflect.Type) any {
 		}
 	}
 	out := object{"type": "object", "properties": props, "additionalProperties": false}
-	if props["id"] != nil {
+	if props["id"] != nil && t != reflect.TypeFor[Cause]() {
 		out["required"] = []string{"id"} // the other keys may come from an overridden rule
 	}
 	return out

@@ -16,7 +16,7 @@ diagnoses:
     resolved-summary: The client's device failed a posture check on the policy for {dial.services}. {dial.changed| }
     cause: Dials are denied until the device passes the check.
     remedy:
-      - check: Review the posture check's requirements.
+      - investigate: Review the posture check's requirements.
         command: ziti edge list posture-checks 'name="{dial.check|the name}"'
       - repair: Bring the device into compliance, or update the check to allow its current state.
         warning: a relaxed check applies to every policy that uses it.
@@ -50,7 +50,7 @@ diagnoses:
       - repair: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
         command: '@tunneler submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}'
         run-on: the client
-      - check: If MFA prompts are too frequent, review the posture check's timeout.
+      - prevent: If MFA prompts are too frequent, review the posture check's timeout.
         command: ziti edge list posture-checks 'true limit none'
     confirm:
       - command: ziti edge list posture-checks 'true limit none'
@@ -78,13 +78,13 @@ diagnoses:
       {dial.service} was not in the service list of {dial.client|the client}, so its tunneler did not intercept it.
     cause: The service's traffic never reaches the overlay.
     remedy:
-      - recipe: recipe-see-access
+      - check: Run the policy advisor to find any missing policy.
+        recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
-        risky: true # REVIEW
-        for: any
+        risky: true
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -106,7 +106,8 @@ diagnoses:
       A tunneler intercepts only the services that a Dial policy grants to its identity. Connections to other services
       fail without being logged.
     remedy:
-      - recipe: recipe-see-access
+      - check: Run the policy advisor to find any missing policy.
+        recipe: recipe-see-access
         with: {client: '{lack.client}', service: '{lack.one}'}
       - repair: >-
           If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
@@ -114,8 +115,7 @@ diagnoses:
         command: ziti edge list service-policies 'true limit none'
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        risky: true # REVIEW
-        for: any
+        risky: true
     confirm:
       - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}
         expect: '`Dial: N`'
@@ -138,13 +138,13 @@ diagnoses:
       The initiating router found no policy that allowed the client to dial {dial.services}. {dial.changed| }
     cause: Either no Dial policy covers the identity and the service, or the client fails its posture checks.
     remedy:
-      - recipe: recipe-see-access
+      - check: Run the policy advisor to find any missing policy.
+        recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks 'true limit none'
     confirm:
@@ -184,8 +184,8 @@ diagnoses:
           common routers are offline, start them.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
-        risky: true # REVIEW
-      - check: If a common router is online, test its advertised edge address, and open that port if the test fails.
+        risky: true
+      - check: If a common router is online, test its advertised edge address. A timeout points to a firewall.
         command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
         run-on: the client
     confirm:
@@ -214,13 +214,13 @@ diagnoses:
       {dial.changed| }
     cause: This usually means a missing Dial policy or a failed posture check.
     remedy:
-      - recipe: recipe-see-access
+      - check: Run the policy advisor to find any missing policy.
+        recipe: recipe-see-access
         with: {client: '{dial.client}', service: '{dial.service}'}
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks 'true limit none'
     confirm:
@@ -255,6 +255,7 @@ diagnoses:
       - repair: >-
           If it should have access, enable it or, if it is missing, create it again with its role attributes and
           enroll the tunneler with the new token.
+        risky: true
       - check: >-
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.
@@ -319,10 +320,10 @@ diagnoses:
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
       - repair: If the identity is missing the router, create an edge router policy.
         command: ziti edge create edge-router-policy {policy|a name for the policy} --identity-roles @{dial.client|the client identity} --edge-router-roles @{edge-router|the name of the edge router}
-        risky: true # REVIEW
+        risky: true
       - repair: If the service is missing the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {policy|a name for the policy} --service-roles @{dial.service} --edge-router-roles @{edge-router|the name of the edge router}
-        risky: true # REVIEW
+        risky: true
     confirm:
       - command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service|the service}
         expect: the router is missing from one of the lists
@@ -409,7 +410,7 @@ diagnoses:
         run-on: each controller's host
         warning: never restart two at once, or quorum may be lost. With one controller, new dials pause.
         impact: stop
-      - check: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
+      - prevent: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
         command: systemctl list-timers 'ziti*'
         run-on: each controller's host
     confirm:

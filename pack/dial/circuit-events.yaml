@@ -85,12 +85,13 @@ signatures:
       - check: Check that ziti-edge-tunnel is running.
         command: '@status ziti-edge-tunnel'
         run-on: the hosting tunneler
+        for: stopped
       - check: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
       - repair: 'If the identity that should host the service is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
         warning: verify the identity first, because it will receive the service's traffic.
-        risky: true # REVIEW
+        risky: true
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -408,7 +409,7 @@ signatures:
         command: ziti edge list service configs {service-id|the service} -j
       - repair: Add the port to `allowedPortRanges`, or remove it from the intercept config.
         warning: every identity that can dial the service gains access to what you add.
-        risky: true # REVIEW
+        risky: true
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_PORT_NOT_ALLOWED"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -472,9 +473,9 @@ diagnoses:
     summary: Dials to {dial.services} have failed since {dial.since|the start of the events}. {dial.whom}
     cause: The event stream records only this code, and not the underlying error.
     remedy:
-      - check: Look up the code and its remedy.
+      - investigate: Look up the code and its remedy.
         command: zlog explain {dial.cause}
-      - repair: Add the logs from the controller, the terminating router and the hosting tunneler.
+      - investigate: Add the logs from the controller, the terminating router and the hosting tunneler.
         command: zlog dial {dial.service} *.log
     confirm:
       - command: zlog dial {dial.service|the service} events.json

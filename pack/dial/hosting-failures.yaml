@@ -33,7 +33,7 @@ diagnoses:
       unknown time}. Dials failed until the service was hosted again.
     cause: No other identity hosts the service, so the controller cannot create circuits.
     remedy:
-      - repair: Start the tunneler, unless it was stopped on purpose.
+      - restore: Start the tunneler, unless it was stopped on purpose.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
       - confirm: Confirm that the service has a terminator again.
@@ -75,7 +75,7 @@ diagnoses:
           seconds.
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: this identity will receive the service's traffic.
-        risky: true # REVIEW
+        risky: true
         for: any
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
@@ -104,15 +104,19 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
         for: stopped
       - check: >-
-          If it is running, check that its identity has Bind access and an online edge router. If it has both, the
-          hosting application may need a restart.
+          Check that the hosting identity has Bind access and an online edge router. If it has both and is running, it
+          may need a restart.
         command: ziti edge policy-advisor services {dial.service} -q
       - repair: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
-        risky: true # REVIEW
-      - recipe: recipe-see-hosts
-        with: {service: '{dial.service}'}
+        risky: true
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list terminators 'service.name="{dial.service|the service}" or service="{dial.service|the service}"'
+      - investigate: Find out why the hosting tunneler had no terminator.
+        command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
+        run-on: '{dial.host|the hosting tunneler}'
+        for: resolved
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
@@ -139,12 +143,21 @@ diagnoses:
       refused. {dial.changed| }
     cause: The server is down, or listens on a different address or port.
     remedy:
+      - check: >-
+          Compare how {dial.host|the hosting tunneler} resolves and reaches the server with a host whose dials succeed.
+        command: '@resolve {backend-host,dial.server.host|the server name}'
+        run-on: '{dial.host|the hosting tunneler}'
+        for: others-succeed
       - repair: >-
           Start the server at {dial.server|the service's backend address}. If it has moved, correct the address in the
           service's host config.
+        for: not others-succeed
       - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
+      - investigate: >-
+          Find out from its own log why the server at {dial.server|the service's backend address} was not listening.
+        for: resolved
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: connection refused from the hosting side
@@ -173,7 +186,11 @@ diagnoses:
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
         run-on: '{dial.host|the hosting tunneler}'
       - repair: If that fails, restore the DNS record or the resolver, or correct the name in the service's host config.
-      - prevent: If it resolves and dials still fail, upgrade the tunneler or use the IP address in the host config.
+      - repair: If it resolves and dials still fail, upgrade the tunneler or use the IP address in the host config.
+      - investigate: >-
+          Find out what changed in the DNS record of {backend-host,dial.server.host,dial.server|the server}, or in the
+          resolver of {dial.host|the hosting tunneler}.
+        for: resolved
     confirm:
       - command: '@resolve {dial.server.host,dial.server|the server name}'
         expect: no result on the hosting side
@@ -200,14 +217,19 @@ diagnoses:
       {dial.changed| }
     cause: The server's host is down or hung, or a firewall is dropping packets.
     remedy:
-      - repair: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
+      - check: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
         for: server-down
-      - repair: If it is up, allow connections from {dial.host|the hosting tunneler} in the firewalls in front of it.
-        risky: true # REVIEW
-        for: any
+      - check: >-
+          If the server is up, look for a firewall rule that drops connections from {dial.host|the hosting tunneler}.
+      - repair: If there is one, allow those connections.
+        risky: true
       - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
+      - investigate: >-
+          Find out whether the server at {dial.server|the service's backend address} was down, or a firewall in front of
+          it changed.
+        for: resolved
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: a timeout from the hosting side
@@ -234,12 +256,15 @@ diagnoses:
       unreachable. {dial.changed| }
     cause: The server's host is down, a route to it is missing, or a firewall rejects the connections.
     remedy:
-      - repair: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
+      - check: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
         for: server-down
-      - check: If it is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the way.
+      - check: If the host is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the path.
       - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
+      - investigate: >-
+          Find out whether the host at {dial.server|the service's backend address} was down, or the route to it changed.
+        for: resolved
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: no route to the host from the hosting side
@@ -270,9 +295,10 @@ diagnoses:
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
         for: stopped
-      - check: If it is running, find out why it cannot connect, and restore its access to the control port.
+      - check: If the router is running, find out why it cannot connect, and restore its access to the control port.
         command: '@log-last ziti-router 50'
         run-on: '{dial.egress|the terminating router}'
+        for: not stopped
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the terminating router is offline
@@ -299,11 +325,14 @@ diagnoses:
       failed, because no other router had a terminator.
     cause: No other router has a terminator for the service.
     remedy:
-      - repair: Start the router, unless it was stopped on purpose.
+      - restore: Start the router, unless it was stopped on purpose.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
-      - recipe: recipe-see-hosts
+      - confirm: Confirm that the service has a terminator again.
+        recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
+      - investigate: Find out who or what stopped {dial.egress|the router}.
+        for: resolved
       - prevent: Host each service through at least two routers.
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
@@ -334,12 +363,12 @@ diagnoses:
     remedy:
       - check: Check whether the router is online, and which address it advertises.
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
-      - repair: If it is offline, start it.
+      - repair: If the router is offline, start it.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
         for: stopped
       - check: >-
-          If it is online, test that address, and open the port if the test fails. The tunneler reconnects
+          If the router is online, test that address. A timeout points to a firewall. The tunneler reconnects
           automatically.
         command: '@test-port "${ROUTER:?the advertised hostname}" "${PORT:?its port}"'
         run-on: '{dial.host|the hosting tunneler}'
@@ -373,13 +402,17 @@ diagnoses:
       The tunneler is hung or asleep, has a dead router connection, or is waiting for a backend server that does not
       respond.
     remedy:
-      - investigate: Check whether the hosting tunneler logs these dials.
+      - check: Check whether the hosting tunneler logs these dials.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
       - repair: If it does, restore the backend server that it is connecting to.
       - repair: If it does not, wake its host or restart it.
         run-on: '{dial.host|the hosting tunneler}'
         warning: restarting drops the connections to all services that it hosts.
+      - investigate: Find out what the hosting tunneler logged while the dials timed out.
+        command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
+        run-on: '{dial.host|the hosting tunneler}'
+        for: resolved
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: the terminator is still listed
@@ -406,11 +439,12 @@ diagnoses:
         command: '@log-last ziti-edge-tunnel 50'
         run-on: '{dial.host|the hosting tunneler}'
         for: peer-error-unknown
+      - repair: If the destination is not allowed but should be, add it to the host config.
+        warning: every identity that can dial the service gains access to it.
+        risky: true
       - repair: >-
           If the host cannot connect, start the backend server, or correct its address in the service's host config.
         for: server-down
-      - repair: If the destination is not allowed but should be, add it to the host config.
-        warning: every identity that can dial the service gains access to it.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: the terminator is listed
@@ -446,13 +480,13 @@ diagnoses:
           config instead.
         warning: every identity that can dial the service gains access to what you add.
         for: allowed-port-ranges
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           Add the rejected value to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
           error says. If it should stay blocked, remove it from the intercept config instead.
         warning: every identity that can dial the service gains access to what you add.
         for: not allowed-port-ranges
-        risky: true # REVIEW
+        risky: true
     confirm:
       - command: ziti edge list configs 'limit none'
         expect: 'with `-j`, `intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
@@ -481,12 +515,13 @@ diagnoses:
     remedy:
       - repair: If the hosting application is not running, start it.
         run-on: '{dial.host|the hosting tunneler}'
-      - recipe: recipe-see-hosts
+        for: stopped
+      - check: List the service's terminators.
+        recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - repair: If the stale terminator remains, delete it by its ID.
         warning: deleting a working terminator stops dials to its host.
-        risky: true # REVIEW
-        for: any
+        risky: true
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: a terminator whose hosting application is not running
@@ -515,6 +550,7 @@ diagnoses:
       - repair: >-
           If it should have access, enable it or, if it is missing, create it again with its role attributes and
           enroll the tunneler with the new token.
+        risky: true
       - check: >-
           If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
           the rejection in the controller's.
@@ -612,9 +648,9 @@ diagnoses:
       - repair: 'If it shows `Bind: N`, create a Bind policy for the identity.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
-        risky: true # REVIEW
+        risky: true
       - check: >-
-          If it shows no common routers, list those of the identity and of the service, and add the missing router
+          If it shows no common routers, list those of the identity and of the service to find the missing router
           policy.
         command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}
     confirm:

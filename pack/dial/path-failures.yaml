@@ -23,7 +23,7 @@ diagnoses:
       - repair: >-
           If one does, open that port to the other router in the firewalls or VPN, advertise a correct name from its
           SANs, or add missing `link.dialers`.
-        risky: true # REVIEW
+        risky: true
       - repair: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
         warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
     confirm:
@@ -60,7 +60,7 @@ diagnoses:
         command: '@test-port "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"'
         run-on: '{dial.router|the initiating router}'
       - repair: If the test fails, start the controller or open that port in the firewall.
-        risky: true # REVIEW
+        risky: true
       - repair: If the port is reachable and the router does not reconnect, restart it.
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
@@ -120,7 +120,7 @@ diagnoses:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - repair: >-
-          If a manually created terminator has a mistyped binding or an address that is not `PROTOCOL:HOST:PORT`,
+          If a manually created terminator has a mistyped binding or an address that is not `<protocol>:<host>:<port>`,
           replace it. Otherwise, correct the setting in the router's config that the error names.
     confirm:
       - command: ziti edge list terminators 'true limit none'
@@ -186,7 +186,7 @@ diagnoses:
       - check: Measure packet loss between the routers for several minutes.
         command: mtr --report -c 300 "${PEER:?the hostname of the other router}"
         run-on: '{link.from|one of the routers}'
-      - check: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
+      - investigate: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: the link is currently up
@@ -217,12 +217,14 @@ diagnoses:
       - check: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
         run-on: '{link.from|the dialing router}'
-      - repair: If the connection is refused, start the router on {link.to|the other host}.
       - repair: >-
-          If it times out, open the port in the firewalls or VPN on the path. The link recovers within five minutes,
-          or an hour if the peer is marked unhealthy.
-        risky: true # REVIEW
-        for: any
+          If the test times out, open the port in the firewalls or VPN on the path. The link recovers within five
+          minutes, or an hour if the peer is marked unhealthy.
+        risky: true
+      - repair: If the connection is refused, start the router.
+        command: '@start ziti-router'
+        run-on: '{link.to|the other router}'
+        for: stopped
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers
@@ -259,8 +261,8 @@ diagnoses:
       {link.cut| }
     cause: One of the routers, or the network between them, was unavailable.
     remedy:
-      - repair: Match any reports of dropped connections to this window.
-      - check: Check the link port and the certificate of the router that accepts the link.
+      - investigate: Match any reports of dropped connections to this window.
+      - investigate: Check the link port and the certificate of the router that accepts the link.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: the link is up

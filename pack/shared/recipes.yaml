@@ -855,11 +855,11 @@ recipes:
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
         if: {known: files}
       - confirm: >-
-          Confirm that the error has stopped. Save this run with `-o json=before.json`, and pass `--after before.json`
-          with fresh logs.
+          Confirm that the error has stopped. zlog checks that on fresh logs with `--after`, given a JSON report of this
+          run.
         if: {unknown: [cluster, services, files]}
 
-  - id: recipe-find-past-cause # is the plan of a resolved incident whose rule has nothing to investigate or prevent
+  - id: recipe-find-past-cause # begins the plan of a resolved incident whose rule has nothing to investigate
     title: Find the cause of a resolved incident
     steps:
       - investigate: Find out what changed when the failures began, and what ended them.

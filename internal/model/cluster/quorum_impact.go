@@ -65,7 +65,7 @@ func (raft *Raft) quorumState() *quorumState {
 	}
 	for _, mb := range now.Voters() {
 		v := voter{id: mb.ID, name: mb.Name, address: mb.Address}
-		if mb.State.IsAway() || len(mb.failures) > 0 {
+		if mb.State.IsAway() || now.isMissed(mb) {
 			v.state = voterDown
 		} else if mb.State == diagnosis.MemberRunning {
 			v.state = voterUp

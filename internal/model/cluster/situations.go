@@ -280,11 +280,7 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 func isBack(s *Snapshot, t *Trouble) bool {
 	st := s.Find(t.Subject.Name)
 	isRecent := st.IsProven() || st.State == diagnosis.MemberRunning && !st.LastSeen.Before(t.Last)
-	// A member that is itself cut off fails to reach everyone.
-	isMissed := slices.ContainsFunc(st.failures, func(f *failure) bool {
-		return !s.HasLeader() || !s.Find(f.by.name).Leaderless
-	})
-	return st.Removal != nil || isRecent && !isMissed
+	return st.Removal != nil || isRecent && !s.isMissed(st)
 }
 
 func isLastingAbsence(t *Trouble) bool {

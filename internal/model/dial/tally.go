@@ -167,8 +167,8 @@ func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services
 }
 
 // ServerAccepted reports whether a backend server at which the dials of some services failed in a period accepted
-// connections in the last quarter of that period, from any host and for any service.
-func (n *Network) ServerAccepted(services []string, from, to time.Time) bool {
+// connections in the last quarter of that period, for any service: from any host, and from one without such failures.
+func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny, fromOther bool) {
 	failing := map[server]bool{}
 	for _, service := range services {
 		for _, o := range selectDials(n.outcomes(service), false, from, to) {
@@ -177,10 +177,11 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) bool {
 	}
 	accepted := selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait))
 	for s, isNamed := range failing {
-		isSame := func(o *observation) bool { return s.is(server{o.log, o.server}) }
-		if isNamed && slices.ContainsFunc(accepted, isSame) {
-			return true
+		for _, o := range accepted {
+			if at := (server{o.log, o.server}); isNamed && s.is(at) {
+				fromAny, fromOther = true, fromOther || !failing[at]
+			}
 		}
 	}
-	return false
+	return fromAny, fromOther
 }

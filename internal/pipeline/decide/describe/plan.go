@@ -38,8 +38,9 @@ func planSteps(d *diagnosis.Diagnosis, c *finding.Linked) {
 		d.AfterRecovery = !generic.Every(d.Remediation, withPurpose(""))
 		d.Remediation = slices.DeleteFunc(d.Remediation,
 			withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm))
-		if leads && d.AfterRecovery && len(d.Remediation) == 0 {
-			d.Remediation = append(d.Remediation, standardSteps(d, c, investigateRecipe)...)
+		isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
+		if leads && d.AfterRecovery && !isExplained {
+			d.Remediation = append(standardSteps(d, c, investigateRecipe), d.Remediation...)
 		}
 		return
 	}
@@ -62,7 +63,11 @@ func standardSteps(d *diagnosis.Diagnosis, c *finding.Linked, id string) []diagn
 		"start": journalTime(c.From.Add(-time.Minute)), "end": journalTime(c.Until.Add(time.Minute)),
 		"place": listNames(d.Place),
 	}
-	switch services := d.FailingServices(); {
+	var services []string
+	if d.Impact != nil {
+		services = d.Impact.Services
+	}
+	switch {
 	case c.Kind == finding.Check:
 		values["files"] = "yes"
 	case d.Members != nil:

@@ -24,14 +24,15 @@ type test struct{ confirms, refutes func(question) bool }
 
 // tests has the shared causes that the history decides. All others stay open.
 var tests = map[rules.SharedCause]test{
-	rules.Resolved:         {question.isOver, func(q question) bool { return !q.isOver() }},
+	rules.Resolved:         {question.isOver, always},
 	rules.JustBegan:        {nil, question.hasLasted},
 	rules.PeerErrorUnknown: {nil, question.hasErrorOfPeer},
 	rules.Stopped:          {question.isHostDown, question.isHostRunning},
 	rules.Restarted:        {nil, question.followsNoStart},
 	rules.ClockWrong:       {question.isMisdated, question.isRejectedByOthers},
-	rules.Loopback:         {question.dialsLoopback, question.dialsOtherAddress},
+	rules.Loopback:         {question.dialsLoopback, always},
 	rules.ServerDown:       {nil, question.isServerUp},
+	rules.OthersSucceed:    {question.doOtherHostsSucceed, always},
 	rules.RouterOffline:    {nil, question.areRoutersOnline},
 }
 
@@ -109,33 +110,39 @@ func (q question) isRejectedByOthers() bool {
 	return len(observers) > 1
 }
 
-// dialedHosts returns the hosts to which the failing connections of the incident's fault lead.
-func (q question) dialedHosts() (hosts []string) {
-	if q.Incident != nil && q.Incident.Fault != nil {
-		if host, _ := failingAddress(q.Scope.Rules, q.Incident.Fault.Edges); host != "" {
-			return []string{host}
-		}
-	}
-	if len(q.Lines) > 0 {
-		if host, _ := q.Scope.Rules.AddressIn(q.LastLine().Text); host != "" {
-			return []string{host}
-		}
-	}
-	return nil
-}
-
+// dialsLoopback reports whether the failing connections lead to a loopback address.
 func (q question) dialsLoopback() bool {
-	return slices.ContainsFunc(q.dialedHosts(), inventory.IsLoopback)
+	var host string
+	if q.Incident != nil && q.Incident.Fault != nil {
+		host, _ = failingAddress(q.Scope.Rules, q.Incident.Fault.Edges)
+	} else if len(q.Lines) > 0 {
+		host, _ = q.Scope.Rules.AddressIn(q.LastLine().Text)
+	}
+	return inventory.IsLoopback(host)
 }
-func (q question) dialsOtherAddress() bool { return len(q.dialedHosts()) > 0 }
 
 // isServerUp reports whether the fault is the host's own, or the server accepted other dials. A server that refuses
 // connections is down at times, whatever else it accepts from the same host.
 func (q question) isServerUp() bool {
-	inc := q.Incident
-	return inc != nil && inc.Lead().Class != rules.Refused &&
-		(inc.Lead().Own || q.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time))
+	fromAny, fromOther := q.serverAccepted()
+	return fromOther || q.Incident != nil && q.Incident.Lead().Class != rules.Refused && (q.Incident.Lead().Own || fromAny)
 }
+
+// doOtherHostsSucceed reports whether the backend server accepted the connections of a host without failures.
+func (q question) doOtherHostsSucceed() bool {
+	_, fromOther := q.serverAccepted()
+	return fromOther
+}
+
+func (q question) serverAccepted() (fromAny, fromOther bool) {
+	if inc := q.Incident; inc != nil {
+		return q.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time)
+	}
+	return false, false
+}
+
+// always is the refutation of a cause that is worth mentioning only if it is confirmed.
+func always(question) bool { return true }
 
 func (q question) areRoutersOnline() bool {
 	return q.Incident != nil && len(q.Incident.OnlineRouters) > 0
