@@ -15,7 +15,7 @@ import (
 // add appends more, the clue patterns of one rule file, to c. It reports invalid regular expressions to d, at their
 // place under the file's root node.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
-	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine, more.Risks)
+	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine, more.Risks, more.Rejections)
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
@@ -32,7 +32,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 		}
 	}
 	c.Versions, c.Routine = append(c.Versions, more.Versions...), append(c.Routine, more.Routine...)
-	c.Risks = append(c.Risks, more.Risks...)
+	c.Risks, c.Rejections = append(c.Risks, more.Risks...), append(c.Rejections, more.Rejections...)
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 

@@ -14,6 +14,8 @@ clues:
     dns: '(?i)dial (?:tcp|udp)[46]? (?:[\d.]+|\[[\da-f:.]+\]):\d+: |connect: connection refused|actively refused|(?:read|write) tcp '
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'
     response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|the zrok controller answered|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
+  rejections: # responses of a running controller, so that a short excerpt with one is no brief disruption
+    credentials: '\bINVALID_AUTH\b|\b401 Unauthorized\b|authorization failed: Unauthorized'
   errnos: # lower numbers are left out, because lwIP and the C SDK have codes of their own there
     "98": EADDRINUSE (address already in use)
     "99": EADDRNOTAVAIL (address not available)

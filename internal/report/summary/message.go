@@ -2,6 +2,7 @@ package summary
 
 import (
 	"cmp"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -203,7 +204,7 @@ func briefText(msg string) string {
 	if line = strings.TrimSpace(line); strings.Count(rest, "\n") < minParagraphLines || strings.HasSuffix(line, ":") {
 		return ""
 	}
-	return textutil.Escape(line) + " …"
+	return fmt.Sprintf("%s (+%d lines)", textutil.Escape(line), strings.Count(rest, "\n")+1)
 }
 
 // apiErrorText returns the code and reason of an API validation error, or "" for any other text.
