@@ -21,7 +21,7 @@ signatures:
       - cause: The controller's host is down, or a firewall drops the connection.
       - cause: A proxy is responding in place of the controller.
     steps:
-      - repair: Request the controller's version from the bootstrapper's host or container.
+      - check: Request the controller's version from the bootstrapper's host or container.
         command: '@curl -k https://{controllerHost}:{controllerPort}/version'
         run-on: the bootstrapper's host
       - repair: >-
@@ -137,7 +137,7 @@ signatures:
       - cause: >-
           No identity matches the ID in the token, or the identity's auth policy does not allow this identity
           provider.
-        check: look at `externalId` and `authPolicyId` in `ziti edge list identities -j 'name="NAME"'`.
+        check: look at `externalId` and `authPolicyId` in `ziti edge list identities -j 'name="<name>"'`.
       - cause: The token does not match the external JWT signer's `audience`, `issuer` or claim.
       - cause: The bootstrapper could not reach the identity provider, so it had no token.
         check: '`error attempting to access IdP` precedes the message.'
@@ -163,7 +163,7 @@ signatures:
           `/.well-known/openid-configuration`.
       - cause: The provider is down, or its hostname does not resolve inside the container.
     steps:
-      - repair: Request the provider's OIDC discovery document.
+      - check: Request the provider's OIDC discovery document.
         command: '@curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration'
         run-on: the bootstrapper's host
       - repair: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.

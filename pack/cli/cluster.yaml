@@ -90,7 +90,7 @@ signatures:
       - cause: The command used a different controller's data.
         check: review `db` or `cluster.dataDir` in the configuration.
     steps:
-      - repair: Log in with the username and password from the original setup.
+      - check: Log in with the username and password from the original setup.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - repair: >-
           If the credentials are lost, stop the controller, back up its database file and add a debug administrator.
@@ -99,6 +99,7 @@ signatures:
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. Do not delete the database to
           start over: it holds all identities, services and policies.
+        risky: true
       - recipe: recipe-remove-debug-admin
 
   - id: cli-admin-name-or-password-too-short
@@ -158,6 +159,8 @@ signatures:
         warning: >-
           the next steps erase this controller's data. Make sure the CLI is logged in to this exact controller when
           you check.
-      - recipe: recipe-fresh-data
-        risky: true # REVIEW
+      - repair: If the controller holds nothing that you need, reset it and add it to the cluster.
+        recipe: recipe-fresh-data
+        warning: anything that exists only on this controller will be lost. Do not initialize it after the reset.
+        risky: true
     references: ["https://github.com/openziti/ziti/issues/2221"]

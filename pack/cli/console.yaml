@@ -22,7 +22,7 @@ signatures:
       - cause: Console files are missing after an upgrade.
         check: run `ls /opt/openziti/share/console`.
     steps:
-      - repair: Open `https://HOST:PORT/zac/` and force a reload with Ctrl+Shift+R.
+      - repair: Open `https://<host>:<port>/zac/` and force a reload with Ctrl+Shift+R.
         run-on: in the browser
       - check: If the page is still blank, check that `index.html` and several `.js` files are installed.
         command: ls -l /opt/openziti/share/console
@@ -44,7 +44,7 @@ signatures:
       that a proxy responded instead. The network is unaffected.
     causes:
       - cause: The console files are not installed at the configured `location`.
-        check: run `ls LOCATION/index.html`.
+        check: run `ls <location>/index.html`.
       - cause: A reverse proxy or ingress, such as Traefik, has no route for this hostname.
         check: the console loads directly from the controller's address.
     steps:
@@ -78,8 +78,8 @@ signatures:
       - cause: The controller is down or uses an internal address, such as a container name.
         check: inspect the request on the Network tab of the developer tools (F12).
     steps:
-      - repair: >-
-          Open `https://HOST:PORT/edge/management/v1/version` in a new tab. A certificate warning or no response
+      - check: >-
+          Open `https://<host>:<port>/edge/management/v1/version` in a new tab. A certificate warning or no response
           explains the failure.
         run-on: in the browser
       - check: If the controller responds, test the credentials with the CLI, which prompts for the password.
@@ -111,13 +111,13 @@ signatures:
       - check: Compare the controller's clock with the phone's.
         command: '@show-clock'
         run-on: the controller's host
-      - repair: >-
-          If the phone is lost, use a recovery code or ask an administrator to reset MFA under Identities in the
-          console.
+      - check: If the phone is lost, check whether the user has a recovery code, which works in place of a TOTP code.
+      - repair: If the user has neither, ask an administrator to reset MFA under Identities in the console.
         run-on: in an administrator's browser
         warning: >-
           verify who is asking before you reset MFA. Until the user re-enrolls, the password alone grants access, or
           login fails entirely if the policy requires MFA.
+        risky: true
 
   - id: second-factor-not-as-asked
     title: MFA request does not match the identity's enrollment state
@@ -131,18 +131,23 @@ signatures:
       - The current identity is not enrolled in MFA # controller/apierror/messages.go
     meaning: The controller rejected the code or request because the identity's MFA state does not allow it.
     causes:
-      - cause: MFA enrollment was already started or completed.
-        check: look at `isMfaEnabled` in `ziti edge list identities 'name="IDENTITY"' -j`.
+      - id: already-enrolled
+        cause: MFA enrollment was already started or completed.
+        check: look at `isMfaEnabled` in `ziti edge list identities 'name="<identity>"' -j`.
         if: {text: [already exists]}
-      - cause: The identity never enrolled in MFA, or an administrator removed the enrollment.
-        check: look at `isMfaEnabled` in `ziti edge list identities 'name="IDENTITY"' -j`.
+      - id: not-enrolled
+        cause: The identity never enrolled in MFA, or an administrator removed the enrollment.
+        check: look at `isMfaEnabled` in `ziti edge list identities 'name="<identity>"' -j`.
         if: {text: [has not be started, not enrolled]}
     steps:
-      - repair: Re-enroll the identity in MFA from the client that uses it.
-        risky: true # REVIEW
-        for: any
-      - repair: If enrollment fails with `already exists`, ask an administrator to use `Reset MFA` in the console first.
+      - repair: Enroll the identity in MFA from the client that uses it.
+        for: not-enrolled
+      - check: Check whether the user's authenticator app already has this identity. If it does, use its code.
+        for: already-enrolled
+      - repair: If it does not, ask an administrator to use `Reset MFA` in the console, then enroll again.
         warning: verify who is asking before you reset MFA. Without it, the device alone can authenticate.
+        for: already-enrolled
+        risky: true
 
   - id: totp-token-needs-oidc
     title: TOTP token request requires an OIDC API session
@@ -175,7 +180,7 @@ signatures:
     meaning: The console's version request did not return a valid controller response.
     causes:
       - cause: The URL has a router's port, no port, or `http` instead of `https`.
-        check: run `curl -sk https://HOST:PORT/edge/management/v1/version`.
+        check: run `curl -sk https://<host>:<port>/edge/management/v1/version`.
       - cause: The browser or the standalone console server cannot reach or does not trust the controller.
         check: open the URL in a new tab, and confirm that the hostname resolves inside the console's container.
       - cause: The management API and the client API use different ports.
@@ -183,10 +188,9 @@ signatures:
     steps:
       - check: Check whether a controller responds at this address.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
-      - repair: Enter the URL as `https://HOST:PORT`, with no trailing path.
+      - repair: Enter the URL as `https://<host>:<port>`, with no trailing path.
         run-on: in the browser
-      - check: If the console is standalone, check that its host reaches the controller by the same hostname.
-        command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
+      - check: If the console is standalone, repeat that request from its host, with the same hostname.
         run-on: the console's host
 
   - id: console-without-controllers
@@ -202,11 +206,12 @@ signatures:
     causes:
       - cause: The console was upgraded from a version that did not require the variable.
       - cause: The variable is set for a different user or is not passed to the container.
-        check: run `docker inspect CONTAINER | grep ZAC_`.
+        check: run `docker inspect <container> | grep ZAC_`.
     steps:
-      - repair: Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://HOST:PORT`.
+      - repair: >-
+          Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://<host>:<port>`.
         run-on: the console's host
-      - repair: If you do not need a standalone console, use the controller's at `https://HOST:PORT/zac/`.
+      - repair: If you do not need a standalone console, use the controller's at `https://<host>:<port>/zac/`.
         run-on: in the browser
 
   - id: console-session-over
@@ -225,7 +230,7 @@ signatures:
       - cause: The API session timed out while idle (30 minutes by default).
         check: logging in again fixes it.
       - cause: The identity is not an administrator, so the error follows every login.
-        check: look at `isAdmin` in `ziti edge list identities -j 'name="NAME"'`.
+        check: look at `isAdmin` in `ziti edge list identities -j 'name="<name>"'`.
       - cause: >-
           A proxy strips the `zt-session` or `Authorization` header, so the error follows every login, even for
           administrators.
@@ -233,7 +238,7 @@ signatures:
     steps:
       - repair: Log in again.
         run-on: in the browser
-      - repair: If the login page returns immediately, bypass any proxy and log in at `https://HOST:PORT/zac/`.
+      - repair: If the login page returns immediately, bypass any proxy and log in at `https://<host>:<port>/zac/`.
         run-on: in the browser
       - check: If the error persists, check whether the identity is an administrator, and switch to one that is.
         command: ziti edge list identities -j 'name="{.name}"'
@@ -292,21 +297,21 @@ signatures:
     causes:
       - cause: The external JWT signer is missing the provider's URL or client ID.
         check: run `ziti edge list ext-jwt-signers -j`.
-      - cause: The controller rejected the token, for example because no identity has a matching external ID.
+      - id: token-rejected
+        cause: The controller rejected the token, for example because no identity has a matching external ID.
         check: look for the rejection reason in the controller's log.
         confirmed-by: [Failed to get ziti session ID]
       - cause: The provider is unreachable from the browser or blocks cross-origin requests.
         check: look at the Console tab of the developer tools (F12).
-      - {id: failed-get-ziti, if: {text: [Failed to get ziti session ID]}}
     steps:
       - check: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
       - check: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
         command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
-      - repair: Allow the console's origin, and `https://HOST:PORT/zac/callback` as a redirect URI.
+      - repair: Allow the console's origin, and `https://<host>:<port>/zac/callback` as a redirect URI.
         run-on: in the identity provider's settings
-        for: not failed-get-ziti
+        for: not token-rejected
 
   - id: browser-cross-origin-refused
     title: 'Browser blocked a controller request: CORS policy'
@@ -330,13 +335,13 @@ signatures:
       - cause: The blocked request went to the identity provider instead of the controller.
         check: if the URL in the error is the provider's, the provider must allow the console's origin.
     steps:
-      - check: Check that `https://HOST:PORT/edge/management/v1/version` opens in a new tab without a warning.
+      - check: Check that `https://<host>:<port>/edge/management/v1/version` opens in a new tab without a warning.
         run-on: in the browser
       - check: Check that the response has exactly one CORS header.
         command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
       - repair: If the header appears twice, remove it from the proxy's configuration.
         run-on: the proxy
-      - repair: Use the controller's own console at `https://HOST:PORT/zac/` to avoid CORS entirely.
+      - repair: Use the controller's own console at `https://<host>:<port>/zac/` to avoid CORS entirely.
         run-on: in the browser
 
   - id: browser-certificate-warning
@@ -357,11 +362,12 @@ signatures:
     causes:
       - cause: The network is new and still uses its private CA.
         check: >-
-          `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates`
-          shows your CA as the issuer.
+          `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          -dates` shows your CA as the issuer.
       - cause: The hostname in the URL is not in the certificate's SANs.
         check: >-
-          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName`.
+          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -ext
+          subjectAltName`.
         confirmed-by: [ERR_CERT_COMMON_NAME_INVALID]
       - cause: A different server is responding.
         check: the issuer is not your CA.

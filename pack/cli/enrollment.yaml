@@ -15,12 +15,12 @@ signatures:
     meaning: The controller has no pending enrollment for this token. Each token can be used only once.
     causes:
       - cause: This device or another one already used the token.
-        check: '`ziti edge list authenticators ''identity="IDENTITYID"''` shows a certificate.'
+        check: '`ziti edge list authenticators ''identity="<identity-id>"''` shows a certificate.'
         confirmed-by: [has already been used to enroll]
       - cause: The enrollment was refreshed or deleted after this token was issued.
-        check: run `ziti edge list enrollments 'identity="IDENTITYID"'`.
+        check: run `ziti edge list enrollments 'identity="<identity-id>"'`.
       - cause: The token is for a different network, or the controller was reinstalled.
-        check: run `ziti edge list identities 'name="NAME"'`.
+        check: run `ziti edge list identities 'name="<name>"'`.
       - cause: The token was just created and has not yet replicated to this cluster member.
         check: a retry succeeds a few seconds later.
       - cause: An identity provider's token failed verification or lacks a name or ID claim (2.0 and later).
@@ -32,13 +32,14 @@ signatures:
           If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, delete its unused
           enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true # REVIEW
+        risky: true
       - repair: Enroll the device with the new token.
-      - repair: If the token is for a router that has no working certificate, re-enroll the router instead.
+      - check: If the token is for a router, check whether that router is already enrolled and online.
+        command: ziti edge list edge-routers 'name="{.name}"'
+      - repair: If the router is offline and has no working certificate, re-enroll it.
         command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
         warning: do not run this for a working router. It immediately revokes the router's certificate.
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
@@ -68,11 +69,13 @@ signatures:
         for: not enrollment-expired
       - repair: Create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true # REVIEW
+        for: any
+        risky: true
       - repair: If the token is for a router, re-enroll the router instead.
         command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
         warning: do not run this for an enrolled router. It immediately revokes the router's certificate.
-        risky: true # REVIEW
+        for: any
+        risky: true
     see-also: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
 
   - id: enrol-token-signed-by-another
@@ -90,7 +93,7 @@ signatures:
     causes:
       - cause: A reverse proxy or load balancer terminates TLS with its own certificate.
         check: >-
-          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
           -dates`.
       - cause: The controller's web certificate and key were replaced after the token was issued.
         check: the certificate's `notBefore` date is later than the token file's date.
@@ -105,11 +108,9 @@ signatures:
           authentication also requires this.
         run-on: the proxy
       - repair: >-
-          If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, delete its unused
-          enrollment first.
+          If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, see `zlog rules show
+          cli-enrollment-exists`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true # REVIEW
-        for: any
 
   - id: enrol-controller-not-reached
     title: Device cannot reach the controller to enroll
@@ -126,7 +127,7 @@ signatures:
       - cause: The token contains an internal address, such as a container name or short hostname.
         check: look at the address in the error.
       - cause: The controller is down or blocked by a firewall.
-        check: run `curl -sk https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl -sk https://<host>:<port>/edge/client/v1/version`.
         if: {state: connect-fails}
     steps:
       - check: Test the controller address shown in the error.
@@ -157,13 +158,13 @@ signatures:
     meaning: The device requested the controller's CA bundle and received no usable certificates.
     causes:
       - cause: The controller's certificate has expired, or the token's hostname is not in its SANs.
-        check: run `curl -v https://HOST:PORT/ 2>&1 | grep -iE 'subject|expire|issuer|SSL'`.
+        check: run `curl -v https://<host>:<port>/ 2>&1 | grep -iE 'subject|expire|issuer|SSL'`.
       - cause: A load balancer spreads requests across backends with different certificates.
         check: >-
-          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
           -dates` several times.
       - cause: A proxy does not forward `/.well-known/est/cacerts` or `/edge/client/v1`.
-        check: run `curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80`.
+        check: run `curl -sk https://<host>:<port>/.well-known/est/cacerts | head -c 80`.
     steps:
       - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
@@ -189,29 +190,27 @@ signatures:
     meaning: The command could not read a valid `.jwt` file.
     causes:
       - cause: The path is wrong, or the file was deleted after use.
-        check: run `ls -l FILE.jwt`.
+        check: run `ls -l <file>.jwt`.
         confirmed-by: [jwt file does not exist]
         if: {not-text: [failed to parse JWT]}
       - cause: The token was truncated or wrapped during copying.
-        check: '`grep -o ''\.'' FILE.jwt | wc -l` should print 2.'
+        check: '`grep -o ''\.'' <file>.jwt | wc -l` should print 2.'
         if: {not-text: [jwt file does not exist, no jwt provided]}
       - cause: The file is an identity file (`.json`), so the device is already enrolled.
-        check: run `head -c 20 FILE`.
+        check: run `head -c 20 <file>`.
         if: {not-text: [jwt file does not exist, no jwt provided]}
-      - {id: jwt-file-does, if: {text: [jwt file does not exist, no jwt provided]}}
+      - {id: file-missing, if: {text: [jwt file does not exist, no jwt provided]}}
     steps:
       - repair: Pass the correct path to the `.jwt` file. A successful enrollment deletes that file.
-        for: jwt-file-does
+        for: file-missing
       - check: Check that the file contains a single line starting with `eyJ`.
         command: head -c 20 {.file|the token file}
         run-on: the device
-        for: not jwt-file-does
+        for: not file-missing
       - repair: >-
-          If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, delete its
-          unused enrollment first.
+          If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, see `zlog
+          rules show cli-enrollment-exists`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        for: any
-        risky: true # REVIEW
 
   - id: enrol-output-is-the-token
     title: Enrollment output path would overwrite the JWT
@@ -241,23 +240,23 @@ signatures:
     meaning: The token has been consumed and the private key is lost, so the device must re-enroll.
     causes:
       - cause: The output directory is missing or not writable.
-        check: run `ls -ld DIR`.
+        check: run `ls -ld <dir>`.
         confirmed-by: [permission denied, no such file or directory]
       - cause: The disk is full.
-        check: run `df -h DIR`.
+        check: run `df -h <dir>`.
         confirmed-by: [no space left on device]
     steps:
-      - check: Check that the output directory is writable and has free space.
+      - check: Check that the output directory is writable and has free space, or the next enrollment will fail too.
         command: df -h {.folder|the directory}; ls -ld {.folder|the directory}
         run-on: the device
-      - repair: >-
-          Delete the orphaned authenticator. Find its ID with `ziti edge list authenticators 'identity="IDENTITYID"'`.
+      - check: List the identity's authenticators, and find the one that the failed enrollment created.
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+      - repair: If there is one, delete that authenticator, whose private key is lost.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
-        risky: true # REVIEW
-      - repair: Create a new token and re-enroll.
+        risky: true
+      - repair: Create a new token and enroll the device with it.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true # REVIEW
 
   - id: enrol-own-certificate-refused
     symptom: true
@@ -273,7 +272,7 @@ signatures:
       - The certificate is expected to contain and externalId, which was not found # controller/apierror/messages.go
     meaning: No registered CA both matches the device's certificate and allows enrollment.
     causes:
-      - id: no-cas-are
+      - id: no-ca
         cause: No third-party CA is registered.
         if: {text: [No CAs are valid]}
       - cause: The CA is unverified or has enrollment disabled.
@@ -281,25 +280,24 @@ signatures:
           review the flags in `ziti edge list cas`: V is verified, A is auto-enrollment and O is enrollment with a
           token.
       - cause: A different CA issued the certificate, or the client omitted the intermediate.
-        check: run `openssl x509 -in CERT.pem -noout -issuer`.
+        check: run `openssl x509 -in <cert>.pem -noout -issuer`.
       - cause: A proxy terminates TLS, so the client certificate never reaches the controller.
         check: >-
-          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
           -dates`.
       - cause: The certificate does not match the CA's external ID claim.
         check: look at `externalIdClaim` in `ziti edge list cas -j`.
         confirmed-by: ['externalId, which was not found']
-      - {id: external-id-which, if: {text: ['externalId, which was not found']}}
+      - {id: external-id-missing, if: {text: ['externalId, which was not found']}}
     steps:
-      - check: Check the CA's flags and the certificate's issuer.
-        command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
       - repair: Register the CA with `ziti edge create ca` and `--autoca --auth`, then run `ziti edge verify ca`.
         warning: '`--autoca` grants an identity to anyone holding a certificate from this CA.'
-        for: no-cas-are
+        for: no-ca
+        risky: true
       - repair: Issue the device a certificate that contains the CA's external ID claim.
-        for: external-id-which
-      - check: If the CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
+        for: external-id-missing
+      - check: Check the CA's flags and the certificate's issuer.
+        command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
       - repair: >-
           If enrollment is disabled, enable `--ottca` for per-identity tokens or `--autoca` for any certificate from
           this CA.
@@ -309,6 +307,9 @@ signatures:
           earlier, 1.7 and 2.0.0, a CA without an external ID claim gains an empty one that blocks new enrollments.
           Only then, use `--clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later): clearing a real claim locks out
           its devices.
+        risky: true
+      - repair: If the CA is unverified, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
     see-also: For automatic CA enrollment, the controller logs the reason.
 
   - id: enrol-identity-exists
@@ -325,7 +326,7 @@ signatures:
     meaning: An identity already exists for this certificate or user, so the controller did not create another.
     causes:
       - cause: The device or user enrolled previously.
-        check: run `ziti edge list authenticators 'certFingerprint="FINGERPRINT"'`.
+        check: run `ziti edge list authenticators 'certFingerprint="<fingerprint>"'`.
       - cause: The certificate was copied from another device.
         check: search the authenticators for its SHA-1 fingerprint, in lower case without colons.
     steps:
@@ -350,7 +351,7 @@ signatures:
         check: run `ziti edge list ext-jwt-signers -j`.
       - cause: The auth policy for new identities does not allow the resulting authentication method.
         check: look for the policy in the controller's log.
-      - {id: does-not-allow, if: {text: [does not allow this enrollment]}}
+      - {id: signer-forbids, if: {text: [does not allow this enrollment]}}
     steps:
       - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
@@ -360,7 +361,8 @@ signatures:
           If the signer should allow this enrollment, update it with `--enroll-to-cert` or `--enroll-to-token`, and
           choose an `--enroll-auth-policy` that allows the same method and, for tokens, this signer.
         warning: anyone with a valid token from this provider can then create an identity.
-        for: does-not-allow
+        for: signer-forbids
+        risky: true
       - repair: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
@@ -399,15 +401,15 @@ signatures:
     causes:
       - cause: The client sent no CSR, or one that is malformed or has an invalid signature.
         check: read the cause in the response.
-      - cause: The certificate and key in `edge.enrollment.signingCert` do not match.
+      - id: signer-mismatch
+        cause: The certificate and key in `edge.enrollment.signingCert` do not match.
         check: the cause contains `could not sign cert`.
         confirmed-by: [could not sign cert]
-      - {id: could-not-sign, if: {text: [could not sign cert]}}
     steps:
       - repair: >-
           If the CSR is at fault, retry with a current client: `ziti edge enroll` for an identity, or `ziti router
           enroll` for a router.
-        for: not could-not-sign
+        for: not signer-mismatch
       - repair: >-
           If signing failed, point `edge.enrollment.signingCert` to the original certificate and key, then restart the
           controller.

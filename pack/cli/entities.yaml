@@ -35,7 +35,7 @@ signatures:
       - repair: Add the prefix and quote the role, as in this example for a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles '#{.service-role|the service role}' --identity-roles '#{.identity-role|the identity role}'
         warning: do not use `#all` unless you mean to grant access to every identity or service.
-        risky: true # REVIEW
+        risky: true
         for: any
 
   - id: cli-policy-type-unknown
@@ -50,7 +50,7 @@ signatures:
     steps:
       - repair: Retry with a valid policy type.
         command: ziti edge create service-policy {.policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        risky: true # REVIEW
+        risky: true
         for: any
 
   - id: cli-data-is-no-json
@@ -69,7 +69,7 @@ signatures:
       - cause: The shell stripped the quotes, as PowerShell and cmd do.
         check: the `Attempted to parse:` line shows what the CLI received.
       - cause: The JSON has a missing or extra comma or bracket.
-        check: run `jq . FILE.json`.
+        check: run `jq . <file>.json`.
     steps:
       - repair: Save the JSON to a file and validate it.
         command: jq . {.file|the JSON file without .json}.json
@@ -102,7 +102,7 @@ signatures:
         cause: The config lacks a property that its type's schema requires in combination with the others.
         if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
       - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
-        check: look at `schema` in `ziti edge list config-types -j 'name="TYPE"'`.
+        check: look at `schema` in `ziti edge list config-types -j 'name="<type>"'`.
         if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied]}
       - id: exceeds-maximum-accepted
         cause: The request body is larger than the controller's limit.
@@ -189,33 +189,33 @@ signatures:
     meaning: >-
       The controller protects the default administrator, router identities and system entities. Nothing was deleted.
     causes:
-      - id: cannot-delete-system
+      - id: system-entity
         cause: The controller maintains this entity itself, such as a router's system edge router policy.
         if: {text: [cannot delete system]}
       - cause: The identity is the default administrator.
-        check: look at `isDefaultAdmin` in `ziti edge list identities -j 'name="NAME"'`.
+        check: look at `isDefaultAdmin` in `ziti edge list identities -j 'name="<name>"'`.
         if: {not-text: [cannot delete router identity, cannot delete system]}
-      - cause: The identity belongs to a router of the same name.
-        check: run `ziti edge list edge-routers 'name="NAME"'`.
+      - id: router-identity
+        cause: The identity belongs to a router of the same name.
+        check: run `ziti edge list edge-routers 'name="<name>"'`.
         confirmed-by: [cannot delete router identity]
         if: {not-text: [cannot delete system]}
-      - {id: cannot-delete-router, if: {text: [cannot delete router identity]}}
     steps:
       - repair: Leave the system entity in place.
-        for: cannot-delete-system
+        for: system-entity
       - check: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
-        for: not cannot-delete-system or cannot-delete-router
-      - repair: If that router is no longer needed, delete it instead.
+        for: not system-entity or router-identity
+      - repair: If the router of that name is no longer needed, delete the router instead.
         command: ziti edge delete edge-router {.name|the router name}
         warning: deleting a router drops every connection through it, and it must re-enroll to return.
-        for: not cannot-delete-system
-        risky: true # REVIEW
+        for: router-identity
+        risky: true
       - repair: >-
           If you want to retire the default administrator, give it a long random password and use another administrator.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: confirm first that another administrator can log in, or you may be locked out.
-        for: not cannot-delete-system or cannot-delete-router
+        for: not system-entity or router-identity
 
   - id: cli-delete-still-used
     title: Entity cannot be deleted while it is still referenced
@@ -232,20 +232,23 @@ signatures:
     causes:
       - cause: The entity is still in use, such as an auth policy with identities or a config type with configs.
         check: look up the IDs in the error.
-      - {id: configs-that-type, if: {text: [configs of that type, config is in use]}}
-      - {id: configs-that-type-2, if: {text: [configs of that type]}}
+      - {id: about-config, if: {text: [configs of that type, config is in use]}}
+      - {id: type-in-use, if: {text: [configs of that type]}}
       - {id: config-in-use, if: {text: [config is in use]}}
     steps:
       - check: List the referencing entities. This example finds the identities that use an auth policy.
         command: ziti edge list identities 'authPolicyId="{.id}"'
-        for: not configs-that-type
+        for: not about-config
       - repair: Reassign those entities, then retry the deletion. This example changes an identity's auth policy.
         command: ziti edge update identity {.name|the identity name} -P default
         warning: do not assign `default` without reviewing it. It may be less strict than the current policy.
-        for: not configs-that-type
-      - check: Find the configs of this type. Delete them first, if no service needs them.
+        for: not about-config
+      - check: Find the configs of this type, and the services that use them.
         command: ziti edge list configs 'limit none'
-        for: configs-that-type-2
+        for: type-in-use
+      - repair: If no service needs those configs, delete them, then retry.
+        for: type-in-use
+        risky: true
       - repair: Remove the identity's config override for that service, then retry the deletion.
         command: ziti edge update identity-configs {.identity} {.service} {.config|the config name} --remove
         for: config-in-use
@@ -287,12 +290,12 @@ signatures:
       - ENROLLMENT_EXISTS # controller/apierror/messages.go
     meaning: An unused enrollment of this type, even an expired one, prevents the controller from creating another.
     steps:
-      - check: List the identity's enrollments.
+      - check: List the identity's enrollments. If you have the token of one that has not expired, use that token.
         command: ziti edge list enrollments 'identity="{.identityid|the identity ID}"'
-      - repair: Delete the pending enrollment.
+      - repair: If its token is lost or has expired, delete the pending enrollment.
         command: ziti edge delete enrollment {.enrollmentid|the enrollment ID}
         warning: any token that was issued for it stops working.
-        risky: true # REVIEW
+        risky: true
       - repair: Create a new one-day enrollment token.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
@@ -320,16 +323,15 @@ signatures:
       - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
     meaning: The controller refused to create a second password or certificate authenticator. Nothing was changed.
     steps:
-      - check: List the identity's authenticators.
-        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
       - repair: To change the password, update the existing authenticator. The command prompts for it.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
-      - repair: To replace the certificate, delete its authenticator before you repeat the request.
+      - check: To replace the certificate, first list the identity's authenticators.
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+      - repair: If no device still needs the listed certificate, delete its authenticator and repeat the request.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: this locks out the device that uses the old certificate.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"level":"error","msg":"MAX_AUTHENTICATOR_METHODS_REACHED - The identity already has the maximum authenticators of the specified method"}'
@@ -363,7 +365,7 @@ signatures:
       Password authenticators cannot be extended.
     causes:
       - cause: A third-party CA issued the certificate.
-        check: '`1st Party` is false in `ziti edge list authenticators ''identity="IDENTITYID"''`.'
+        check: '`1st Party` is false in `ziti edge list authenticators ''identity="<identity-id>"''`.'
       - cause: The client confirmed a certificate with no extension pending.
         if: {not-text: [client certificate is invalid]}
       - cause: The client confirmed a certificate other than the one from its latest extension request.

@@ -16,8 +16,8 @@ signatures:
     causes:
       - cause: The controller was reinstalled or its PKI was regenerated.
         check: >-
-          `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates`
-          shows a recent `notBefore` date.
+          `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          -dates` shows a recent `notBefore` date.
       - cause: A certificate was added to or removed from the bundle, and the controller's own CA is unchanged.
         if: {text: [match cached certs]}
       - cause: The address points to a different server, or TLS is being intercepted.
@@ -25,7 +25,7 @@ signatures:
     steps:
       - check: Check the certificate's issuer and start date.
         command: '@inspect-certificate {.host} {.port}'
-      - investigate: >-
+      - check: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
       - repair: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
@@ -55,13 +55,13 @@ signatures:
           client API; 1.1.15 and later also do with the management API.
         if: {text: [input data is empty]}
       - cause: A proxy or a different server is responding at this address.
-        check: '`curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80` should print base64 data.'
+        check: '`curl -sk https://<host>:<port>/.well-known/est/cacerts | head -c 80` should print base64 data.'
         confirmed-by: [illegal base64 data]
         if: {state: response-fails}
       - cause: The port belongs to something else, such as a router.
         check: compare it with `address` under `web`, `bindPoints` in the controller's configuration.
     steps:
-      - repair: Pass the controller's CA bundle with `--ca FILE`, or add the `edge-client` binding to that listener.
+      - repair: Pass the controller's CA bundle with `--ca <file>`, or add the `edge-client` binding to that listener.
         for: input-data-empty
       - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
@@ -88,7 +88,7 @@ signatures:
     causes:
       - cause: A proxy or load balancer terminates TLS with its own certificate.
         check: >-
-          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          run `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
           -dates`.
       - cause: The API certificate's CA is missing from the controller identity's `ca` file.
         check: the same issuer appears when you connect from the controller's host.
@@ -128,7 +128,7 @@ signatures:
         check: the address looks like `httpd.example.com:1280`.
         if: {text: [URL supplied]}
     steps:
-      - repair: Use the full URL, `https://HOST:PORT`, with no path after the port.
+      - repair: Use the full URL, `https://<host>:<port>`, with no path after the port.
 
   - id: cli-address-with-wrong-ending
     symptom: true
@@ -177,9 +177,7 @@ signatures:
         check: the URL contains `/edge/client/v1` or has no `/edge` prefix.
     steps:
       - repair: Repeat the request with a method that the response allows.
-      - repair: To create, update or delete entities, use the path under `/edge/management/v1`.
-        risky: true # REVIEW
-        for: any
+      - repair: Send requests that change entities to the path under `/edge/management/v1`.
     samples:
       match:
         - '{"level":"error","msg":"METHOD_NOT_ALLOWED - The resource requested does not support this HTTP verb"}'
@@ -219,9 +217,11 @@ signatures:
       - repair: >-
           In the Docker quickstart, set `ZITI_PWD` to the password of the first start, and recreate the containers.
         if: {platform: docker}
-      - repair: If another administrator can log in, ask them to reset the password.
+      - check: If the password is lost, find out whether another administrator can log in.
+      - repair: If one can, ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
+        risky: true
       - repair: >-
           If all administrators are locked out, stop the controller, back up its database file and add a debug
           administrator.
@@ -230,6 +230,7 @@ signatures:
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. New connections fail while
           the controller is stopped.
+        risky: true
       - recipe: recipe-remove-debug-admin
     see-also: Use `zlog explain` on the reason that the controller logged.
 
@@ -306,7 +307,7 @@ signatures:
       - cause: The user has not logged in yet or has logged out.
       - cause: Logins are saved per user, and the command ran as a different user, with sudo or in a container.
         check: run `echo $HOME $ZITI_CONFIG_DIR`.
-      - cause: The login selected with `-i NAME` or `ziti edge use NAME` does not exist.
+      - cause: The login selected with `-i <name>` or `ziti edge use <name>` does not exist.
         check: run `ziti edge use`.
         confirmed-by: [You can select an existing identity]
     steps:
@@ -354,7 +355,7 @@ signatures:
       firewall in front of it.
     causes:
       - cause: A proxy, load balancer or web application firewall restricts source addresses or paths.
-        check: identify it from the headers in `curl -ski https://HOST:PORT/edge/management/v1/version | head -20`.
+        check: identify it from the headers in `curl -ski https://<host>:<port>/edge/management/v1/version | head -20`.
     steps:
       - check: Check the response headers to identify the server.
         command: '@curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20'

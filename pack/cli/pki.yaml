@@ -20,14 +20,14 @@ signatures:
     causes:
       - cause: The key cannot be parsed or does not match the CA certificate.
         check: >-
-          `openssl x509 -in CA.pem -noout -pubkey | sha256sum` and `openssl pkey -in CAKEY.pem -pubout | sha256sum`
-          should print the same hash.
+          `openssl x509 -in <ca>.pem -noout -pubkey | sha256sum` and `openssl pkey -in <ca-key>.pem -pubout |
+          sha256sum` should print the same hash.
       - cause: The certificate was created for a different verification token.
         check: compare its common name with `Token` in `ziti edge list cas`.
         confirmed-by: [common name of the supplied certificate is invalid]
       - id: certificate-chain
         cause: An enrolling device sent no certificate, an expired one, or one that does not chain to the CA.
-        check: run `openssl x509 -in CERT.pem -noout -issuer -dates`.
+        check: run `openssl x509 -in <cert>.pem -noout -issuer -dates`.
         if: {text: [certificate chain]}
     steps:
       - check: Check whether the CA already has the V (verified) flag.
@@ -72,10 +72,10 @@ signatures:
     causes:
       - id: leading-certificate-not
         cause: The first certificate in the file is a server or client certificate.
-        check: '`openssl x509 -in FILE.pem -noout -subject -ext basicConstraints` should show `CA:TRUE`.'
+        check: '`openssl x509 -in <file>.pem -noout -subject -ext basicConstraints` should show `CA:TRUE`.'
         if: {text: [Leading certificate is not a CA]}
       - cause: The file contains a key or is not in PEM format.
-        check: '`head -1 FILE.pem` should print `-----BEGIN CERTIFICATE-----`.'
+        check: '`head -1 <file>.pem` should print `-----BEGIN CERTIFICATE-----`.'
     steps:
       - check: Inspect the first certificate in the file.
         command: openssl x509 -in {.file|the certificate file}.pem -noout -subject -ext basicConstraints
@@ -117,7 +117,7 @@ signatures:
         if: {not-text: [failed parsing, permission denied]}
       - id: permission-denied
         cause: You lack permission to read the CA's key.
-        check: run `ls -l PKIROOT/NAME/keys`.
+        check: run `ls -l <pki-root>/<name>/keys`.
         if: {text: [permission denied]}
       - cause: The CA's key or certificate is in a format that this version of the CLI cannot parse.
         if: {text: [failed parsing]}

@@ -19,7 +19,7 @@ signatures:
     meaning: A CLI command or router enrollment could not complete its request to the controller's API.
     causes:
       - cause: The controller is down, or the address or port is wrong.
-        check: run `nc -vz -w 5 HOST PORT`.
+        check: run `nc -vz -w 5 <host> <port>`.
         if: {state: connect-fails}
       - id: unknown-authority
         cause: The server's certificate is not from a CA that the CLI uses for this controller.
@@ -34,7 +34,7 @@ signatures:
         for: unknown-authority
       - repair: >-
           If it is your own CA, get the current CA file from the controller's administrator and log in with `--ca
-          FILE`.
+          <file>`.
         for: unknown-authority
       - check: Test the connection to the controller's port.
         command: '@test-port {.host} {.port}'
@@ -112,7 +112,7 @@ signatures:
       panics or exits.
     causes:
       - cause: The identity is enrolled in MFA, or its auth policy requires it.
-        check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="NAME"'`.
+        check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="<name>"'`.
       - {id: totp-enrollment-required, if: {text: [totp enrollment is required]}}
     steps:
       - repair: Enroll the identity in MFA from another client first. The console cannot do this during login.
@@ -138,7 +138,7 @@ signatures:
       - cause: The file does not exist at that path, or this user cannot read it.
         confirmed-by: [is not found]
       - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
-        check: an identity file starts with `{` in the output of `head -c 20 FILE`.
+        check: an identity file starts with `{` in the output of `head -c 20 <file>`.
       - {id: not-found, if: {text: [is not found]}}
     steps:
       - check: Check the path given to `--file` and the file's permissions.
@@ -165,7 +165,7 @@ signatures:
     meaning: The request received no response.
     causes:
       - cause: The controller is down or blocked by a firewall.
-        check: run `curl -sk https://HOST:PORT/edge/management/v1/version`.
+        check: run `curl -sk https://<host>:<port>/edge/management/v1/version`.
         if: {state: connect-fails}
       - cause: The saved login points to a different controller or an outdated address.
         check: run `ziti edge use`.
@@ -226,7 +226,7 @@ signatures:
       - cause: The CLI is logged in to a different network.
         check: run `ziti edge use`.
       - cause: A policy role attribute has `@`, which names one entity, instead of `#`.
-        check: write the role as `'#NAME'`.
+        check: write the role as `'#<name>'`.
     steps:
       - check: Search by part of the name, as in this example for services.
         command: ziti edge list services 'name contains "{.part}"'
@@ -251,7 +251,7 @@ signatures:
       - check: List both matches, as in this example for services.
         command: ziti edge list services 'id="{.name}" or name="{.name}"'
         for: please-use-id
-      - repair: Retry with `id:ID` or `name:NAME`. In a policy, use `@ID`.
+      - repair: Retry with `id:<id>` or `name:<name>`. In a policy, use `@<id>`.
         for: not please-use-id-instead
       - repair: Retry with the ID in place of the name.
         for: please-use-id-instead
@@ -331,11 +331,11 @@ signatures:
     causes:
       - cause: A name that contains spaces is unquoted.
       - cause: >-
-          The command includes an identity type, as in `create identity device NAME`, which 2.0 and later do not
+          The command includes an identity type, as in `create identity device <name>`, which 2.0 and later do not
           accept.
         check: run `ziti version`.
       - cause: An option is missing its value, or a list has a space after a comma.
     steps:
       - check: Check the command's usage.
         command: ziti {.command} --help
-      - repair: 'Quote names that contain spaces, and remove spaces from lists: `-a ROLE1,ROLE2`.'
+      - repair: 'Quote names that contain spaces, and remove spaces from lists: `-a <role1>,<role2>`.'

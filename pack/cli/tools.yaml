@@ -217,15 +217,17 @@ signatures:
     meaning: The policy advisor found no matching service policy, so the identity cannot see the service.
     causes:
       - cause: The identity or service is missing a role attribute that the policy requires.
-        check: run `ziti edge list identities 'name="IDENTITY"'` and `ziti edge list services 'name="SERVICE"'`.
+        check: run `ziti edge list identities 'name="<identity>"'` and `ziti edge list services 'name="<service>"'`.
       - cause: No service policy exists.
         check: run `ziti edge list service-policies`.
     steps:
       - check: Compare the policies' roles with the identity's and service's attributes.
         command: ziti edge list service-policies 'true limit none'
-      - repair: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
+      - repair: >-
+          If no policy matches and the identity should have access, create one. Use `Bind` instead of `Dial` for
+          hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        risky: true # REVIEW
+        risky: true
 
   - id: advisor-identity-without-router
     title: Identity has no edge routers assigned
@@ -242,12 +244,13 @@ signatures:
       - cause: The identity or router is missing a role attribute that the policy requires.
         check: run `ziti edge list edge-routers`.
     steps:
-      - check: List the edge router policies.
+      - check: >-
+          List the edge router policies. If one is meant to include the identity, correct the role attributes instead.
         command: ziti edge list edge-router-policies 'true limit none'
-      - repair: Grant the identity access to the routers it needs. This example grants all of them.
+      - repair: If there is no such policy, grant the identity the routers it needs. This example grants all of them.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --identity-roles '@{.identity}'
         warning: do not use `#all` if some routers are restricted. Specify role attributes instead.
-        risky: true # REVIEW
+        risky: true
 
   - id: advisor-service-without-router
     title: Service has no edge routers assigned
@@ -259,12 +262,14 @@ signatures:
       - Service has no edge routers assigned. Adjust service edge router policies. # ziti/cmd/edge/policy_advisor.go
     meaning: No service edge router policy grants this service a router, so it cannot be dialed or hosted.
     steps:
-      - check: List the service edge router policies.
+      - check: >-
+          List the service edge router policies. If one is meant to include the service, correct the role attributes
+          instead.
         command: ziti edge list service-edge-router-policies 'true limit none'
-      - repair: Assign the service the routers it needs. This example assigns all of them.
+      - repair: If there is no such policy, assign the service the routers it needs. This example assigns all of them.
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --service-roles '@{.service}'
         warning: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
-        risky: true # REVIEW
+        risky: true
 
   - id: advisor-no-common-router
     title: Identity and service have no edge routers in common
@@ -278,9 +283,11 @@ signatures:
     steps:
       - check: List the routers assigned to the identity and to the service.
         command: ziti edge list identity edge-routers {.identity}; ziti edge list service edge-routers {.service}
-      - repair: Create an edge router policy that gives the identity one of the service's online routers.
+      - repair: >-
+          If the identity may use one of the service's online routers, create an edge router policy for that router.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        risky: true # REVIEW
+        warning: the identity can then use that router for all of its services that the router carries.
+        risky: true
 
   - id: advisor-common-routers-offline
     title: All edge routers common to the identity and service are offline
@@ -329,11 +336,12 @@ signatures:
       - exists, remove it before trying again or use --cleanup # ziti/cmd/ops/verify/ops_verify_traffic.go
     meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
     steps:
-      - repair: >-
-          Remove the leftover test entities, using the prefix of the name in the error. This also breaks any test that
-          is still running.
+      - check: Check that no other traffic test is still running with the prefix of the name in the error.
+      - repair: If none is, remove the leftover test entities with that prefix.
         command: ziti ops verify traffic --prefix {.prefix|the prefix} --cleanup
+        warning: this breaks any test that is still using them.
         versions: '>=1.4'
+        risky: true
 
   - id: verify-traffic-failed
     title: Traffic verification failed

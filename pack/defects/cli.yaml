@@ -28,7 +28,7 @@ signatures:
       The CLI needs `edge-oidc` and `edge-management` at one address, but the controller serves them on different
       listeners.
     steps:
-      - investigate: >-
+      - repair: >-
           List the `edge-oidc` binding on both the `edge-management` and `edge-client` listeners, restart the
           controller, and log in at the management address.
         warning: >-
@@ -48,7 +48,7 @@ signatures:
       using the CA that it cached at an earlier login.
     steps:
       - repair: >-
-          Log in with the new CA in `--ca FILE`, or run `ziti edge logout`, log in again and accept the new
+          Log in with the new CA in `--ca <file>`, or run `ziti edge logout`, log in again and accept the new
           certificates.
         warning: confirm first that the controller's CA changed. An impostor that you trust would receive your password.
 
@@ -62,9 +62,9 @@ signatures:
     bug: {issue: openziti/ziti#3059, fixed: [1.6.2], conclusive: false}
     meaning: A refreshed JWT still contains the old secret. An already used JWT causes the same error.
     steps:
-      - repair: Delete the pending enrollment, if there is one, and create a new one instead of refreshing it.
-        risky: true # REVIEW
-        for: any
+      - check: Check whether the identity still has a pending enrollment. If it has none, the JWT was already used.
+      - repair: If it has one, delete that enrollment and create a new one instead of refreshing it.
+        risky: true
 
   - id: defect-ziti-3736
     title: ziti ops verify ext-jwt-signer panics on an incomplete signer

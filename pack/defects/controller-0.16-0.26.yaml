@@ -14,6 +14,8 @@ signatures:
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-1255
     title: Controller panics when an addressable terminator is re-created
@@ -28,6 +30,8 @@ signatures:
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-1182
     title: Listing external JWT signers with a JWKS endpoint returns HTTP 500
@@ -71,9 +75,10 @@ signatures:
     bug: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0'}
     meaning: The dialed service has terminators, but none with the requested instance ID.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Stop the dialing client or start the missing
-          instance to prevent another panic.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Stop the dialing client or start the missing instance to prevent another panic.
 
   - id: defect-fabric-463-2
     title: One offline router makes all dials to a service fail
@@ -158,9 +163,10 @@ signatures:
       A connecting router is not reading the controller's first message, and other routers must wait for it. A
       goroutine dump shows the accept blocked for minutes.
     steps:
-      - repair: Restart the controller, then investigate the hung router.
+      - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+      - investigate: Find out why the router hung.
 
   - id: defect-edge-886
     title: Controller deadlocks while evaluating posture checks
@@ -189,6 +195,8 @@ signatures:
     meaning: A router on the attempted path was deleted while the circuit was being created.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-fabric-301-2
     title: Controller panics when session creation fails on a deleted router
@@ -202,6 +210,8 @@ signatures:
     meaning: A router on the attempted path was deleted while the session was being created.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-837
     title: Authentication returns HTTP 500 when the new API session is missing
@@ -241,9 +251,10 @@ signatures:
     bug: {issue: openziti/edge#817, fixed: [0.22.7], since: '0.22.3'}
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Remove references to missing services from the
-          tunneler's config.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Remove references to missing services from the tunneler's config.
 
   - id: defect-edge-769
     title: Controller panics when a router's tunneler uses an unknown service
@@ -256,9 +267,10 @@ signatures:
     bug: {issue: openziti/edge#769, fixed: [0.22.3], since: '0.19.8'}
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Remove references to missing services from the
-          tunneler's config.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Remove references to missing services from the tunneler's config.
 
   - id: defect-edge-770
     title: Wake or unlock posture response returns HTTP 500 without MFA
@@ -285,6 +297,8 @@ signatures:
     meaning: A race occurs when circuits for the same service are added and removed at the same time.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-fabric-267-2
     title: Controller panics on concurrent session creation and removal
@@ -298,6 +312,8 @@ signatures:
     meaning: A race occurs when sessions for the same service are added and removed at the same time.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-732
     title: Controller crashes on concurrent map access during MFA
@@ -311,6 +327,8 @@ signatures:
     meaning: An identity passed MFA while its sessions were being created or removed.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-721
     title: Controller crashes on concurrent map access when an API session ends
@@ -324,6 +342,8 @@ signatures:
     meaning: The deletion raced with a posture update or with the deletion of another of the identity's API sessions.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-676
     title: Controller panics when an edge router reconnects rapidly
@@ -337,6 +357,8 @@ signatures:
     meaning: Repeated disconnects and reconnects trigger `close of closed channel`.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-671
     title: Session sync to routers stalls after one router disconnects
@@ -367,6 +389,8 @@ signatures:
     meaning: A router reported activity for an API session that had just ended.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-foundation-207
     title: Controller panics on a malformed channel message
@@ -379,9 +403,10 @@ signatures:
     bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Identify the peer from the connections logged
-          before the panic.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - investigate: Identify the peer from the connections logged before the panic.
 
   - id: defect-edge-544
     title: Listing edge routers returns HTTP 500 while one is connecting
@@ -423,3 +448,5 @@ signatures:
     meaning: A second link failed while circuits were being moved to it from a failed link.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped

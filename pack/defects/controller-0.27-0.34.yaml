@@ -104,7 +104,10 @@ signatures:
     bug: {issue: openziti/ziti#1854, fixed: [0.34.0]}
     meaning: Circuit creation failed after a router on the attempted path had disconnected.
     steps:
-      - repair: Restart the controller if it has not restarted automatically. Investigate why the router disconnected.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - investigate: Investigate why the router disconnected.
 
   - id: defect-ziti-1826
     title: Controller panics on metrics from a 0.33.0 router
@@ -145,6 +148,8 @@ signatures:
     meaning: This may be the same bug as openziti/ziti#4108, which is fixed in 1.6.18.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-ziti-1725
     title: Controller panics on an entityChange event
@@ -157,7 +162,7 @@ signatures:
     bug: {issue: openziti/ziti#1725, fixed: [0.32.2]}
     meaning: A configured `entityChange` subscription received an event with no parent-event flag.
     steps:
-      - repair: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
+      - prevent: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
 
   - id: defect-ziti-1523
     title: Bootstrap member that starts late is never added to the cluster
@@ -199,6 +204,8 @@ signatures:
     meaning: The controller still holds a stale record for the router, with no version information.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-1548
     title: Controller panics when a router without a fingerprint disconnects
@@ -213,6 +220,8 @@ signatures:
     meaning: The router has no certificate fingerprint on record, for example during re-enrollment.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-1512
     title: Controller panics removing a terminator with an expired session
@@ -253,6 +262,8 @@ signatures:
     meaning: The retry began while the first attempt was still logging.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-edge-1310
     title: Controller panics on an external JWT signer with no key ID

@@ -100,7 +100,7 @@ signatures:
     bug: {issue: openziti/ziti#2659, fixed: [1.3.0]}
     meaning: The request's content type is neither form data nor JSON, or its body cannot be parsed.
     steps:
-      - repair: Configure the client to send valid JSON as `application/json`.
+      - prevent: Configure the client to send valid JSON as `application/json`.
 
   - id: defect-ziti-2506
     title: Stale service config override blocks deleting a config
@@ -212,8 +212,8 @@ signatures:
     steps:
       - repair: Correct the `db:` path.
       - repair: >-
-          If an empty cluster has already started (1.1.0 and earlier), back up the old database and import it with `ziti
-          agent controller init-from-db PATH`.
+          If an empty cluster has already started (1.1.0 and earlier), back up the old database and import it with
+          `ziti agent controller init-from-db <path>`.
         warning: the import overwrites everything in the cluster.
 
   - id: defect-ziti-1931

@@ -75,9 +75,10 @@ signatures:
       The fault occurs if the database file grows during circuit creation while terminators are being added and
       removed.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Reducing terminator churn makes the crash less
-          likely.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Until you upgrade, reduce terminator churn, which makes the crash less likely.
 
   - id: defect-ziti-3952
     title: Authentication returns HTTP 500 for an invalid externalIdClaim
@@ -93,7 +94,7 @@ signatures:
       its certificates panics the API handler.
     steps:
       - repair: >-
-          Correct the CA's `externalIdClaim`. To use fingerprints instead, run `ziti edge update ca NAME
+          Correct the CA's `externalIdClaim`. To use fingerprints instead, run `ziti edge update ca <name>
           --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
         warning: >-
           with a working claim, devices authenticate only by external ID, so set it on each of the CA's identities
@@ -129,9 +130,10 @@ signatures:
     bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
-          upgrade.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Keep the flapping router stopped until you upgrade.
         warning: stopping drops all connections through this router.
 
   - id: defect-ziti-3241-2
@@ -145,9 +147,10 @@ signatures:
     bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Keep the flapping router stopped until you
-          upgrade.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Keep the flapping router stopped until you upgrade.
         warning: stopping drops all connections through this router.
 
   - id: defect-ziti-3245
@@ -162,6 +165,8 @@ signatures:
     meaning: A router forwarded an access token that was revoked by identity rather than individually.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
 
   - id: defect-storage-106
     title: Controller panics reading a missing list from the database

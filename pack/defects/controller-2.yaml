@@ -31,10 +31,11 @@ signatures:
       A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. It now signs with a key
       that its peers do not know, so some new sessions fail.
     steps:
-      - repair: >-
-          Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
-          `ziti-controller-cert-renewal` run.
+      - repair: Restart the controllers one at a time.
         warning: restarting interrupts logins and new dials through each controller. Two at once can break quorum.
+      - prevent: >-
+          Schedule a rolling restart of the controllers after each certificate renewal. `systemctl list-timers` shows
+          the next `ziti-controller-cert-renewal` run.
 
   - id: defect-ziti-4196
     title: Controller ignores a router's links after a fast reconnect
@@ -103,14 +104,13 @@ signatures:
       A cluster member failed to load a restored or migrated database, but recorded the Raft entry as applied. It keeps
       running with incomplete data.
     steps:
-      - repair: >-
+      - check: >-
           If a restore or migration was in progress, stop writing through this controller and compare its data with
           another member's.
       - repair: >-
           If its data is incomplete and the other members have a leader, follow `zlog rules show recipe-rejoin-node`.
         warning: this discards the controller's data. First confirm that the other members have a complete copy.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: defect-ziti-4149
     title: Controller service fails with 217/USER after a package upgrade
@@ -148,7 +148,7 @@ signatures:
       trace.
     steps:
       - repair: >-
-          Set `ctrl.options.advertiseAddress` to `tls:HOST:PORT`, with a host in the certificate's SANs. If it is
+          Set `ctrl.options.advertiseAddress` to `tls:<host>:<port>`, with a host in the certificate's SANs. If it is
           already set, fill in the empty `db` or `dataDir`.
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
 
@@ -164,7 +164,7 @@ signatures:
       A listener with its own `identity` does not reload the certificate, and clients reject it after expiry. The
       error is legitimate if the files were never renewed.
     steps:
-      - repair: Restart the controller whenever that certificate is renewed.
+      - prevent: Restart the controller whenever that certificate is renewed.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -193,9 +193,12 @@ signatures:
     bug: {issue: openziti/ziti#4442, fixed: []}
     meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. Remove references to missing services from the
-          tunneler's config. No fix had been released as of September 2026; check newer release notes for this issue.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: >-
+          Remove references to missing services from the tunneler's config. No fix had been released as of September
+          2026; check newer release notes for this issue.
 
   - id: defect-ziti-4442-2
     title: Controller's startup check panics during a snapshot restore
@@ -211,9 +214,10 @@ signatures:
       The default admin check reads the database after a snapshot restore has closed it. In that case, the restart is
       intended and no data is lost.
     steps:
-      - repair: >-
-          Restart the controller if it has not restarted automatically. If no restore precedes the panic, investigate
-          the database error in the message.
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - investigate: If no restore precedes the panic, investigate the database error in the message.
 
   - id: defect-ziti-4229
     title: CA auto-enrollment panics and hides the real error
@@ -227,12 +231,12 @@ signatures:
     meaning: The new identity could not be saved, usually because the CA's identity roles start with `#` or `@`.
     steps:
       - repair: >-
-          Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca NAME
-          -a ROLE1,ROLE2`.
+          Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca
+          <name> -a <role1>,<role2>`.
         warning: >-
-          on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had none,
-          which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI 1.6.18
-          or 2.0.1 and later).
+          on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
+          none, which blocks new enrollments. Clear it with `ziti edge update ca <name> --clear-external-id-claim`
+          (CLI 1.6.18 or 2.0.1 and later).
 
   - id: defect-ziti-4193
     title: 'Router cannot host a service: invalid edge router for session'
@@ -247,7 +251,10 @@ signatures:
       router logs nothing. For a client session, the error correctly means that it cannot use this router for the
       service.
     steps:
-      - check: Find the missing policy with `ziti edge policy-advisor services SERVICE IDENTITY`, and create it.
+      - check: Find the missing policy with `ziti edge policy-advisor services <service> <identity>`.
+      - repair: If the identity should host the service through that router, create the missing policy.
+        warning: name only that identity, service and router in its roles.
+        risky: true
 
   - id: defect-ziti-4160
     title: Service has no terminators after a leader change
@@ -291,7 +298,7 @@ signatures:
       The controller wrongly requires the role attribute claim. It discards this error and logs only `no valid
       candidate tokens were found`, which zlog reports as `enroll-token-refused`.
     steps:
-      - repair: Configure the identity provider to always send the claim, even as an empty list.
+      - prevent: Configure the identity provider to always send the claim, even as an empty list.
 
   - id: defect-ziti-3992
     title: Controller panics when a web listener fails to open
@@ -372,7 +379,7 @@ signatures:
     bug: {issue: openziti/ziti#3575, fixed: [2.0.0]}
     meaning: The request that carried the token failed, and the controller kept running.
     steps:
-      - check: Identify the client that sends the token.
+      - investigate: Identify the client that sends the token.
 
   - id: defect-ziti-3746
     title: Controller leaks a goroutine on every router reconnect

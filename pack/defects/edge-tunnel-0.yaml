@@ -14,6 +14,8 @@ signatures:
     meaning: The controller, or a proxy in front of it, omitted the response length.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-614
     title: Dials time out after an edge router is replaced
@@ -42,6 +44,8 @@ signatures:
     meaning: The query is for a wildcard domain whose hosting tunneler is unreachable.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-tunnel-sdk-c-770
     title: Hosting tunneler crashes on a dial with sourceIp
@@ -54,7 +58,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#770, fixed: [0.22.19], since: '0.22.13'}
     meaning: The crash occurs when the intercept config asks the hosting tunneler to use a specific source address.
     steps:
-      - repair: Remove `sourceIp` from the intercept config until you upgrade, if the server does not need it.
+      - prevent: Remove `sourceIp` from the intercept config until you upgrade, if the server does not need it.
 
   - id: defect-ziti-tunnel-sdk-c-761
     title: Hosting tunneler segfaults on a dial from an SDK application
@@ -96,7 +100,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9]}
     meaning: The running tunneler segfaults when `ziti-edge-tunnel set_log_level` has no argument.
     steps:
-      - repair: 'Specify the level: `ziti-edge-tunnel set_log_level -l LEVEL`.'
+      - repair: 'Specify the level: `ziti-edge-tunnel set_log_level -l <level>`.'
 
   - id: defect-ziti-tunnel-sdk-c-717
     title: Tunneler crashes with a double free after updating /etc/resolv.conf
@@ -112,6 +116,8 @@ signatures:
       succeeds.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-tunnel-sdk-c-698
     title: Tunneler exits when resolvectl is not installed
@@ -155,6 +161,8 @@ signatures:
     meaning: The latency probe timed out, for example after sleep or on an idle connection.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-tunnel-sdk-c-561
     title: Service names do not resolve with an old systemd-resolved
@@ -170,9 +178,9 @@ signatures:
       The tunneler aborts DNS setup when systemd-resolved does not support one of its settings, so its nameserver is
       never registered.
     steps:
-      - repair: >-
+      - prevent: >-
           Until you upgrade, register the tunneler's nameserver (100.64.0.2 by default) after each startup with
-          `systemd-resolve --interface={link|TUN} --set-dns=100.64.0.2`.
+          `systemd-resolve --interface={link|<interface>} --set-dns=100.64.0.2`.
 
   - id: defect-ziti-sdk-c-475
     title: Tunneler hangs at 100% CPU after a service config change
@@ -184,8 +192,9 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#475, fixed: [0.20.9], since: '0.20.0'}
     meaning: Comparing the old and new configs loops indefinitely, and all traffic stops.
     steps:
-      - repair: Restart the tunneler. Until you upgrade, change service configs only in a maintenance window.
+      - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
+      - prevent: Until you upgrade, change service configs only in a maintenance window.
 
   - id: defect-ziti-tunnel-sdk-c-519
     title: Containerized tunneler cannot configure the system resolver
@@ -226,7 +235,7 @@ signatures:
     meaning: >-
       Each query holds a connection for five seconds, so a high query rate blocks new DNS and UDP service traffic.
     steps:
-      - repair: Put a local caching resolver in front of the tunneler.
+      - prevent: Put a local caching resolver in front of the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-374
     title: 'Tunneler cannot add its route: invalid prefix'
@@ -257,6 +266,8 @@ signatures:
       An application sent non-DNS data to the tunneler's nameserver. Fixed versions log the same error and continue.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-tunnel-sdk-c-469
     title: Tunneler started without --identity-dir cannot save its status file
@@ -295,7 +306,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25]}
     meaning: An add request with no name or token causes the same crash.
     steps:
-      - repair: Start the tunneler with `--identity-dir`.
+      - prevent: Start the tunneler with `--identity-dir`.
 
   - id: defect-ziti-tunnel-sdk-c-757
     title: Tunneler crashes on a DNS query for an empty name
@@ -309,3 +320,5 @@ signatures:
     meaning: The tunneler's nameserver segfaults while parsing the query.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped

@@ -57,6 +57,8 @@ signatures:
     meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-816
     title: Tunneler crashes when a cluster member has no client API
@@ -69,7 +71,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#816, fixed: [1.4.2], since: '1.3.0'}
     meaning: The controller list includes a member with no client API URL.
     steps:
-      - repair: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
+      - prevent: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
 
   - id: defect-ziti-sdk-c-814
     title: Tunneler crashes when refreshing an expired API session
@@ -83,6 +85,8 @@ signatures:
     meaning: The token update arrives after the previous API session has ended.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-810
     title: 'Client drops router messages: misaligned message headers'
@@ -167,7 +171,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
     meaning: Disabling or removing an identity while its controller is unreachable triggers the crash.
     steps:
-      - repair: Leave the identity enabled until the controller is reachable.
+      - prevent: Leave the identity enabled until the controller is reachable.
 
   - id: defect-ziti-sdk-c-761
     title: Tunneler crashes on wake or unlock with a disabled identity
@@ -221,6 +225,8 @@ signatures:
     meaning: The controller's response contained no recovery codes.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-850
     title: Tunneler crashes when a cluster member has no API version
@@ -234,6 +240,8 @@ signatures:
     meaning: The controller list includes a member whose API entry has no version.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-781
     title: Tunneler crashes on an external JWT signer with no auth URL
@@ -248,7 +256,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#781, fixed: [1.3.0]}
     meaning: Authenticating through the signer triggers the crash.
     steps:
-      - repair: Set the signer's external auth URL.
+      - prevent: Set the signer's external auth URL.
 
   - id: defect-ziti-tunnel-sdk-c-900
     title: Tunneler crashes at startup on an early router connection
@@ -262,6 +270,8 @@ signatures:
     meaning: An edge router connected before the identity's details had loaded.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-680
     title: Tunneler crashes during third-party CA (ottca) enrollment
@@ -274,9 +284,9 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#680, fixed: [1.0.5]}
     meaning: The crash occurs after the controller has accepted the certificate, so the JWT cannot be used again.
     steps:
-      - repair: >-
-          Delete the identity's new authenticator and create another `ottca` enrollment. Then enroll with the ziti CLI:
-          `ziti edge enroll FILE.jwt --cert CERT --key KEY`.
+      - check: List the identity's authenticators, and find the one that was created at the time of the crash.
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+      - repair: If there is one, delete it and create another `ottca` enrollment.
         warning: deleting an authenticator locks out any device that uses it.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: 'Enroll with the ziti CLI instead: `ziti edge enroll <file>.jwt --cert <cert> --key <key>`.'

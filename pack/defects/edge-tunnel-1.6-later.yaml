@@ -15,7 +15,7 @@ signatures:
       A connection closed with at least 100 MB of undelivered data. Data for a slow receiver is buffered without
       limit, pinning a CPU core until the OS kills the tunneler.
     steps:
-      - repair: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
+      - prevent: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
     samples:
       match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 734003200 bytes of undelivered data']
       no-match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 4096 bytes of undelivered data']
@@ -90,6 +90,8 @@ signatures:
       successful renewal logs the same info messages, so only `zlog explain` recognizes them.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-1106
     title: Tunneler loops between OIDC and legacy authentication
@@ -121,7 +123,7 @@ signatures:
       The crash occurs when the tunnel starts or an identity is added. The fixed version refers to ziti-tunnel, whose
       version the app shows next to its own.
     steps:
-      - repair: Update the app to a build with ziti-tunnel 1.17.1 or later.
+      - prevent: Update the app to a build with ziti-tunnel 1.17.1 or later.
     samples:
       match:
         - '03-02 08:00:01.250  4100  4122 F libc    : Fatal signal 7 (SIGBUS), code 1 (BUS_ADRALN), fault addr 0xd10c4a21 in tid 4122 (worker), pid 4100 (openziti.mobile)'
@@ -208,10 +210,12 @@ signatures:
       The service's host config does not list the requested address. Affected versions also reject a listed hostname
       that differs only in case.
     steps:
+      - check: >-
+          Check whether clients should reach the rejected address, and whether `allowedAddresses` lists it in a
+          different case.
       - repair: If clients should reach the address, add it to `allowedAddresses` exactly as the error shows it.
         warning: every client of the service can reach whatever you allow here.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: defect-ziti-tunnel-sdk-c-1244
     title: Hosting tunneler crashes when it loses a service
@@ -225,6 +229,8 @@ signatures:
     meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-961
     title: Tunneler crashes at startup with an older OIDC-enabled controller
@@ -253,6 +259,8 @@ signatures:
     meaning: Logging the identity's name during removal or shutdown causes a use-after-free.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-905
     title: Dials fail with invalid session after Dial access is restored
@@ -281,10 +289,9 @@ signatures:
     meaning: >-
       The tunneler does not retry a bind that failed during the restarts. Any failed bind logs this debug message.
     steps:
-      - repair: >-
-          Restart the hosting tunneler if terminators are still missing. In the future, wait a few minutes between
-          controller restarts.
+      - repair: Restart the hosting tunneler if terminators are still missing.
         warning: restarting drops all connections through this tunneler.
+      - prevent: Wait a few minutes between controller restarts.
 
   - id: defect-ziti-sdk-c-872
     title: Tunneler crashes loading an identity copied from another host
@@ -367,6 +374,8 @@ signatures:
     meaning: The request for the identity's details timed out, and an edge router was discovered first.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-ziti-sdk-c-1025-2
     title: OIDC token refresh does not recover from a network outage
@@ -394,7 +403,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#977, fixed: [1.10.3]}
     meaning: The forced refresh segfaults if the identity has not yet reached its controller.
     steps:
-      - repair: Wait until the controller is reachable before refreshing the identity.
+      - prevent: Wait until the controller is reachable before refreshing the identity.
 
   - id: defect-ziti-sdk-c-928
     title: Tunneler hangs at 100% CPU processing timers

@@ -29,6 +29,8 @@ signatures:
     meaning: The panic occurs while logging the start of the connection.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-ziti-895
     title: Router panics on an SRV, MX or TXT query
@@ -43,7 +45,10 @@ signatures:
       The query is for a wildcard service that the router hosts. Versions 0.25.3 and earlier crash; later ones only
       log `panic during xgress dial`.
     steps:
-      - repair: Restart the router if it has not restarted automatically. Host wildcard services on a fixed version.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Host wildcard services on a fixed version.
 
   - id: defect-edge-1055
     title: Router panics on a client's second connection
@@ -72,6 +77,8 @@ signatures:
       The router lost a hosted service during terminator setup, for example because of a missing edge router policy.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-fabric-402
     title: Router crashes with a stack overflow on a proxy listener
@@ -99,6 +106,8 @@ signatures:
     meaning: The panic occurs if the tunnel listener is absent or has not started yet.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-fabric-338
     title: Router panics on a duplicate link channel
@@ -115,6 +124,8 @@ signatures:
     meaning: A peer opened a second channel of the same type for an existing link.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-fabric-340
     title: Router panics when stopped during startup
@@ -141,6 +152,8 @@ signatures:
     meaning: A peer that already has a link dialed another before the control channel was up.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-channel-15
     title: Router leaks a goroutine for every closed connection
@@ -181,6 +194,8 @@ signatures:
     meaning: A peer dialed a link before the control channel was up.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-edge-843-2
     title: Router panics intercepting a UDP-only service
@@ -208,7 +223,7 @@ signatures:
     bug: {issue: openziti/fabric#282, fixed: [0.23.0], conclusive: false}
     meaning: The panic occurs during shutdown, and no data is lost.
     steps:
-      - repair: Investigate why the router could not reach the controller.
+      - investigate: Investigate why the router could not reach the controller.
 
   - id: defect-edge-822-2
     title: Router logs every intercepted UDP packet
@@ -233,7 +248,7 @@ signatures:
     bug: {issue: openziti/foundation#266, fixed: [0.22.3]}
     meaning: The router was stopped, or aborted startup, before the listener had bound its port.
     steps:
-      - check: Find the error just before the panic, usually `address already in use`.
+      - investigate: Find the error just before the panic, usually `address already in use`.
 
   - id: defect-fabric-264
     title: Router panics on a dial before its control channel is up
@@ -247,6 +262,8 @@ signatures:
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-fabric-264-2
     title: Router panics on a dial before its control channel is up
@@ -259,7 +276,10 @@ signatures:
     bug: {issue: openziti/fabric#264, fixed: [0.22.1]}
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
-      - repair: Restart the router if it has not restarted automatically. Check that it can reach its controller.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - investigate: Find out why the router could not reach its controller.
 
   - id: defect-edge-696
     title: Router panics on a new API session before the initial sync
@@ -274,6 +294,8 @@ signatures:
     meaning: The controller announced an API session before sending the full list, usually just after router startup.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-foundation-237
     title: Router deadlocks while reconnecting to the controller
@@ -327,9 +349,10 @@ signatures:
     bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Identify the peer from the connections logged
-          before the panic.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - investigate: Identify the peer from the connections logged before the panic.
 
   - id: defect-edge-509
     title: Router crashes on concurrent map access when a client connects
@@ -343,6 +366,8 @@ signatures:
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-edge-509-2
     title: Router crashes on concurrent map access when a client disconnects
@@ -356,6 +381,8 @@ signatures:
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-edge-492
     title: Client's channel to the router hangs when a connection closes

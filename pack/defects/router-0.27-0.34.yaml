@@ -27,8 +27,9 @@ signatures:
       The peer accepted the connection but never responded, and the router neither times out nor redials. A goroutine
       dump shows minutes in `IO wait`.
     steps:
-      - repair: Restart the router, and check for a firewall or proxy that drops link traffic.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
+      - investigate: Check for a firewall or proxy that drops link traffic.
 
   - id: defect-ziti-1414
     title: Router's tunneler hangs if it starts before a controller connects
@@ -83,6 +84,8 @@ signatures:
     meaning: The controller's API session list arrived late or incomplete, and the router ran its failure handler twice.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-ziti-1741
     title: Router keeps a dead link and rejects its replacements as duplicates
@@ -133,9 +136,10 @@ signatures:
     steps:
       - repair: >-
           Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
-          first nameserver. For `permission denied`, grant the router CAP_NET_BIND_SERVICE instead.
-        risky: true # REVIEW
-        for: any
+          first nameserver.
+      - check: Check whether the error ends in `permission denied`.
+      - repair: If it does, grant the router CAP_NET_BIND_SERVICE, which it needs to bind port 53.
+        risky: true
 
   - id: defect-ziti-1471
     title: Router links are missing after a controller restart
@@ -162,6 +166,8 @@ signatures:
     meaning: The link was closed before its setup had finished.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-edge-1350
     title: Router hangs when many sessions are removed at once
@@ -200,5 +206,6 @@ signatures:
     bug: {issue: openziti/fabric#638, fixed: [0.27.6], conclusive: false}
     meaning: The process fails with `unaligned 64-bit atomic operation`.
     steps:
-      - repair: >-
-          Move to a 64-bit OS, or upgrade to 1.6.6 or later, which also fixes a similar crash (openziti/sdk-golang#754).
+      - prevent: >-
+          Move to a 64-bit OS, or upgrade to 1.6.6 or later, which also fixes a similar crash
+          (openziti/sdk-golang#754).

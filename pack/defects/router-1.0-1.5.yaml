@@ -31,13 +31,15 @@ signatures:
       message is legitimate if a controller really was removed. Healthy logs have the same info message, so zlog does
       not report this bug from a log.
     steps:
-      - prevent: >-
-          Upgrade the controller to 1.3.2 or later. Then stop the router, delete its endpoints file (by default,
-          `endpoints` beside its config), and start it to reload the addresses from its config.
+      - prevent: Upgrade the controller to 1.3.2 or later.
+      - check: >-
+          Check whether the router's endpoints file (by default, `endpoints` beside its config) lists any controller.
+      - repair: >-
+          If it lists none, stop the router, delete the file, and start the router to reload the addresses from its
+          config.
         warning: >-
           stopping drops all connections through this router. Confirm that the addresses in its config are current.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: defect-ziti-2947
     title: Router with no edge or tunnel binding panics after four hours
@@ -125,11 +127,10 @@ signatures:
     meaning: >-
       These modes do not need the resolver. In tproxy mode, the same error means that service names will not resolve.
     steps:
+      - check: Check the `mode` of the router's tunnel binding. Unless it is `tproxy`, ignore the error.
       - repair: >-
-          If the router runs in tproxy mode, free port 53, grant CAP_NET_BIND_SERVICE or correct `resolver`, as the
-          error requires. In other modes, ignore the error.
-        risky: true # REVIEW
-        for: any
+          In tproxy mode, free port 53, correct `resolver` or, for `permission denied`, grant CAP_NET_BIND_SERVICE.
+        risky: true
 
   - id: defect-ziti-2424
     title: Router reports a valid healthChecks section as invalid
@@ -174,3 +175,5 @@ signatures:
       stack trace.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped

@@ -14,7 +14,7 @@ signatures:
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
-      - repair: Give each service a unique hostname.
+      - prevent: Give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-ziti-3769
@@ -85,6 +85,8 @@ signatures:
     meaning: The router sends one shared message about its clients' sessions to several controllers concurrently.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-ziti-3072
     title: 'Reconnected client cannot dial or bind: API session not found'
@@ -112,6 +114,8 @@ signatures:
       Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-ziti-3072-3
     title: Router panics on a health event from a reconnected client
@@ -125,6 +129,8 @@ signatures:
     meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
 
   - id: defect-ziti-4296
     title: Router panics on a malformed bind request
@@ -139,8 +145,9 @@ signatures:
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
     steps:
-      - repair: Restart the router, and look for a custom client among the identities with Bind permission.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
+      - investigate: Look for a custom client among the identities with Bind permission.
 
   - id: defect-ziti-4296-2
     title: Router panics on a malformed bind request
@@ -155,8 +162,9 @@ signatures:
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
     steps:
-      - repair: Restart the router, and look for a custom client among the identities with Bind permission.
+      - repair: Restart the router.
         warning: restarting drops all connections through this router.
+      - investigate: Look for a custom client among the identities with Bind permission.
 
   - id: defect-ziti-4184
     title: Router leaks memory on closed UDP circuits
@@ -171,9 +179,8 @@ signatures:
       UDP flows, are never cleaned up, so memory use keeps growing.
     see-also: A 1.6 router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
     steps:
-      - check: >-
-          Count `drainDeadlines` in a full goroutine dump. If there are thousands, restart the router before it runs
-          out of memory.
+      - check: Count `drainDeadlines` in a full goroutine dump.
+      - repair: If there are thousands, restart the router before it runs out of memory.
         warning: restarting drops all connections through this router.
     samples:
       match:
@@ -199,9 +206,10 @@ signatures:
     bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture
-          check.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-3961-2
     title: Router panics on a process posture check with no client data
@@ -214,9 +222,10 @@ signatures:
     bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture
-          check.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-ghsa-354c-gpg9-j988
     title: Router panics on an MFA posture check with no wake or unlock data
@@ -230,8 +239,10 @@ signatures:
     bug: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The check prompts on wake or unlock, but the client has never reported either event.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-3277
     title: Client's channel to the router hangs when a connection closes
@@ -278,9 +289,10 @@ signatures:
     meaning: >-
       `ziti fabric validate router-ert-terminators` and `ziti fabric inspect ert-terminators` both trigger the panic.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Until you upgrade, run these commands only against
-          routers with a tunnel listener.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Until you upgrade, inspect ERT terminators only against routers with a tunnel listener.
 
   - id: defect-channel-197
     title: Closed multi-underlay channel floods the log at 100% CPU

@@ -15,10 +15,13 @@ signatures:
       not learn its new signing key, so new sessions fail until it restarts. A few `public key not found` errors are
       normal just after a controller joins.
     steps:
-      - repair: >-
-          Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
-          `ziti-controller-cert-renewal` run.
-        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
+      - repair: Restart the controllers one at a time.
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
+      - prevent: >-
+          Schedule a rolling restart of the controllers after each certificate renewal. `systemctl list-timers` shows
+          the next `ziti-controller-cert-renewal` run.
 
   - id: defect-ziti-4348
     title: Process posture check with no signer denies all OIDC clients
@@ -82,8 +85,10 @@ signatures:
     bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no MAC addresses tried to dial or bind a service that requires the check.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-4260-2
     title: Router panics on a domain posture check with no client data
@@ -96,8 +101,10 @@ signatures:
     bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no domain tried to dial or bind a service that requires the check.
     steps:
-      - repair: >-
-          Restart the router if it has not restarted automatically. Upgrade it rather than weakening the posture check.
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-4318
     title: Router logs a stack trace for missing posture data
@@ -111,7 +118,7 @@ signatures:
       The client reported no value for a MAC or domain posture check. The denial is correct; only the stack trace is
       spurious.
     steps:
-      - check: Check whether the client is outdated or lacks permission to read the value.
+      - investigate: Check whether the client is outdated or lacks permission to read the value.
 
   - id: defect-ziti-4094
     title: Router rejects client certificates from a separate signing root
@@ -187,7 +194,9 @@ signatures:
       the controller. `invalid link destination` is normal just after a link closes.
     steps:
       - repair: If it persists for one link, restart the controllers one at a time.
-        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
 
   - id: defect-ziti-3778
     title: Router deadlocks on a full data model update
@@ -216,7 +225,7 @@ signatures:
       The startup check can run between a disconnect and a reconnect, and wrongly time out. Usually, however, this
       message means that no controller was reachable.
     steps:
-      - investigate: Check that a controller is reachable. If the router had connected before this message, restart it.
+      - check: Check that a controller is reachable. If the router had connected before this message, restart it.
 
   - id: defect-ziti-4011
     title: Router closes healthy terminators hosted by older Go SDKs
@@ -231,7 +240,7 @@ signatures:
       about 12 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
       same message.
     steps:
-      - repair: Rebuild hosting applications with sdk-golang 1.5.4 or later.
+      - prevent: Rebuild hosting applications with sdk-golang 1.5.4 or later.
 
   - id: defect-ziti-4202
     title: Router's wss edge listener rejects all connections
@@ -278,7 +287,7 @@ signatures:
     bug: {issue: openziti/ziti#3444, fixed: [2.0.0], since: '1.7.0'}
     meaning: The panic occurs when the OIDC client refreshes its token while both are connected.
     steps:
-      - repair: Give each client its own identity.
+      - prevent: Give each client its own identity.
 
   - id: defect-ziti-3511
     title: Router cannot proxy a service bound to 0.0.0.0

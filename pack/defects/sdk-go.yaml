@@ -15,9 +15,9 @@ signatures:
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
       - repair: Restart the application.
-      - repair: >-
-          Rebuild the application with sdk-golang 0.20.116 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
-          0.30.4 or later.
+      - prevent: >-
+          Rebuild the application with sdk-golang 0.20.116 or later. For a router or `ziti tunnel`, upgrade to
+          OpenZiti 0.30.4 or later.
 
   - id: defect-sdk-golang-486
     title: Go SDK panics listing services without an API session
@@ -31,7 +31,7 @@ signatures:
     meaning: The application requested its services while unauthenticated.
     steps:
       - repair: Restart the application.
-      - repair: >-
+      - prevent: >-
           Rebuild the application with sdk-golang 0.23.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           0.34.0 or later.
 
@@ -47,8 +47,11 @@ signatures:
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting applications retry without backoff until memory or disk runs out.
     steps:
-      - repair: Restart the controllers one at a time, now and after each renewal.
-        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
+      - repair: Restart the controllers one at a time.
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
+      - prevent: Schedule a rolling restart of the controllers after each certificate renewal.
 
   - id: defect-sdk-golang-887-2
     title: Go SDK stops trying to bind a service after a controller outage
@@ -63,7 +66,7 @@ signatures:
       bind.
     steps:
       - repair: Restart the application once the controller is reachable.
-      - repair: >-
+      - prevent: >-
           Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
 
@@ -80,8 +83,9 @@ signatures:
       info or debug message, so only `zlog explain` recognizes it. The fix is in sdk-golang 2.0.0-pre4, and in 1.8
       after 1.8.1.
     steps:
-      - repair: Retry the dial, and host the service on more than one instance.
-      - repair: >-
+      - repair: Retry the dial.
+      - prevent: Host the service on more than one instance.
+      - prevent: >-
           Rebuild the hosting application with a fixed sdk-golang. If `ziti tunnel` or a router hosts the service,
           upgrade to OpenZiti 2.1.0.
 
@@ -97,7 +101,7 @@ signatures:
     meaning: The controller did not find the session, and the SDK's record of it has no service.
     steps:
       - repair: Restart the application.
-      - repair: >-
+      - prevent: >-
           Rebuild the application with sdk-golang 1.7.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
 
@@ -115,7 +119,7 @@ signatures:
       hang is visible in a goroutine dump.
     steps:
       - repair: Restart the application.
-      - repair: >-
+      - prevent: >-
           Rebuild the application with sdk-golang 1.2.9 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.6.16 or a later 1.6 release, or 1.7.0 or later.
 
@@ -143,7 +147,7 @@ signatures:
       After sleep or a long outage, sdk-golang 1.2.0 retries the refresh indefinitely instead of authenticating again.
     steps:
       - repair: Restart the application.
-      - repair: >-
+      - prevent: >-
           Rebuild the application with sdk-golang 1.2.1 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.6.6 or later.
 
@@ -157,7 +161,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#659, product: OpenZiti, fixed: [1.4.0], conclusive: false}
     meaning: When several threads write to one connection, the peer cannot decrypt the data and the connection closes.
     steps:
-      - repair: Serialize the writes to each connection in the sending application.
-      - repair: >-
-          Rebuild that application with sdk-golang 0.23.45 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
-          1.4.0 or later.
+      - prevent: Serialize the writes to each connection in the sending application.
+      - prevent: >-
+          Rebuild that application with sdk-golang 0.23.45 or later. For a router or `ziti tunnel`, upgrade to
+          OpenZiti 1.4.0 or later.

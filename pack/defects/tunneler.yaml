@@ -14,6 +14,8 @@ signatures:
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-sdk-golang-409
     title: Tunneler cannot parse a router's legacy ws:// URL
@@ -54,7 +56,8 @@ signatures:
       On multi-router paths, a 0.25.4 controller loses the hosting application's key unless the terminating router
       responds last. Hosting without encryption causes the same error.
     steps:
-      - repair: Retry the dial, and upgrade the controller.
+      - repair: Retry the dial.
+      - prevent: Upgrade the controller to 0.25.5 or later.
 
   - id: defect-edge-843
     title: Tunneler panics intercepting a UDP-only service
@@ -67,7 +70,7 @@ signatures:
     bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
-      - repair: Add `tcp` to `protocols` in the service's intercept config.
+      - prevent: Add `tcp` to `protocols` in the service's intercept config.
 
   - id: defect-edge-822
     title: Tunneler logs every intercepted UDP packet
@@ -94,6 +97,8 @@ signatures:
     meaning: Both attempts failed despite each having a new session.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-edge-534
     title: Tunneler leaks file descriptors on intercepted UDP traffic
@@ -124,6 +129,8 @@ signatures:
       A service was updated, deleted or taken away from the tunneler's identity, and removing its intercept failed.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
 
   - id: defect-edge-349
     title: Dials to an unencrypted edge_transport service fail
@@ -165,8 +172,11 @@ signatures:
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting tunnelers retry without backoff.
     steps:
-      - repair: Restart the controllers one at a time, now and after each renewal.
-        warning: wait for each to rejoin, to preserve quorum. With one controller, authentication and dials pause.
+      - repair: Restart the controllers one at a time.
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
+      - prevent: Schedule a rolling restart of the controllers after each certificate renewal.
 
   - id: defect-ziti-3867-2
     title: Tunneler intercepts only one of two services with the same hostname
@@ -180,7 +190,7 @@ signatures:
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
-      - repair: Give each service a unique hostname.
+      - prevent: Give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-sdk-golang-887
@@ -253,7 +263,9 @@ signatures:
     meaning: Simultaneous dials or binds modify a map that they share, and the Go runtime stops the process.
     steps:
       - repair: Restart the process if it has not restarted automatically.
-      - repair: >-
+        run-on: '{.at|the affected host}'
+        for: stopped
+      - prevent: >-
           Rebuild the application with sdk-golang 1.0.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           1.6.0 or later.
 

@@ -55,7 +55,7 @@ signatures:
     steps:
       - repair: Forget the identity, then re-enroll it with a new JWT and without the key store.
         warning: forgetting the identity deletes its credentials. Get the new JWT first.
-        risky: true # REVIEW
+        risky: true
         for: any
 
   - id: defect-desktop-edge-win-846
@@ -69,4 +69,5 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#846, fixed: [2.7.1.6]}
     meaning: Dismissing the error dialog triggers the crash. The tunnel keeps running.
     steps:
-      - repair: Reopen the UI, and find the enrollment error in the service log.
+      - repair: Reopen the UI.
+      - investigate: Find the enrollment error in the service log.

@@ -13,7 +13,7 @@ signatures:
     bug: {issue: openziti/zrok#1180, fixed: []}
     meaning: The command needs an enabled environment, and zrok reports this usage error as a panic.
     steps:
-      - repair: Run `zrok2 enable TOKEN`.
+      - repair: Run `zrok2 enable <token>`.
 
   - id: defect-zrok-1229
     title: zrok crashes with SIGSEGV on Apple M5 Macs
@@ -54,7 +54,7 @@ signatures:
     bug: {issue: openziti/zrok#740, fixed: [0.4.41]}
     meaning: The command does not check for its required argument.
     steps:
-      - repair: 'Pass the token: `zrok share reserved TOKEN`.'
+      - repair: 'Pass the token: `zrok share reserved <token>`.'
 
   - id: defect-zrok-383
     title: zrok panics when the .zrok directory is missing

@@ -33,7 +33,7 @@ signatures:
         warning: >-
           the answers file and `DEBUG=1` output can contain the admin password or the router's JWT, so do not share
           them.
-        risky: true # REVIEW
+        risky: true
         for: any
     see-also: The script also prints `Something went wrong.` when interrupted with Ctrl-C.
 
@@ -87,7 +87,7 @@ signatures:
       the file is named after the Helm release.
     causes:
       - cause: The data volume of a previously enrolled router is missing, empty or the wrong one.
-        check: run `docker inspect CONTAINER` or `kubectl -n NAMESPACE get pvc`.
+        check: run `docker inspect <container>` or `kubectl -n <namespace> get pvc`.
       - cause: "`ZITI_ROUTER_NAME` or the Helm release name changed, so the certificate's file name no longer matches."
         check: list the `.cert` files in the data directory.
       - cause: The router is new, and its JWT is missing or empty.
@@ -98,11 +98,12 @@ signatures:
         warning: do not re-enroll as a shortcut; that invalidates the certificate that may still be in the old volume.
       - repair: If the router is new, create it to get a JWT.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
-      - repair: If the router exists but its certificate is lost, create a re-enrollment JWT.
+      - check: >-
+          If the router already exists in the controller, look for its `.cert` file in the old volumes and in backups.
+      - repair: If the certificate is lost, create a re-enrollment JWT.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's certificates, so never run it on a working router.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: Start the container with the JWT.
         command: ZITI_ENROLL_TOKEN="$(cat {.file|the token file without .jwt}.jwt)" docker compose up -d
         run-on: the container host, in the Compose file's directory
@@ -121,7 +122,7 @@ signatures:
       is valid if the file already exists.
     causes:
       - cause: The config volume or file is empty or not mounted.
-        check: run `docker inspect CONTAINER` or `kubectl describe pod POD`.
+        check: run `docker inspect <container>` or `kubectl describe pod <pod>`.
       - cause: The variable has an invalid value.
         check: the error shows the value.
     steps:
@@ -153,7 +154,7 @@ signatures:
       - cause: The first bootstrap was interrupted, for example by a full disk.
         check: run `df -h`.
     steps:
-      - investigate: Find out which file is missing or empty.
+      - check: Find out which file is missing or empty.
         command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
         run-on: the controller's host
       - repair: If the controller has been in use, restore that file from a backup.

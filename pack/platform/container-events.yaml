@@ -17,7 +17,7 @@ signatures:
       connections dropped.
     causes:
       - cause: The container's memory limit is too low.
-        check: run `docker inspect CONTAINER | grep '"Memory"'`.
+        check: run `docker inspect <container> | grep '"Memory"'`.
       - cause: The process is leaking memory.
         check: track `docker stats --no-stream` over several days.
     steps:
@@ -47,10 +47,10 @@ signatures:
       - cause: The process did not exit within 10 seconds of a stop request.
         check: a `container kill` event comes just before.
     steps:
-      - check: Read the end of the container's log.
+      - investigate: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
         run-on: the host
-      - confirm: Check whether the container has restarted.
+      - confirm: Confirm that the container is running again.
         command: docker ps -a
         run-on: the host
 
@@ -88,6 +88,6 @@ signatures:
     causes:
       - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
-      - check: Read the end of the container's log.
+      - investigate: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
         run-on: the host

@@ -108,7 +108,7 @@ signatures:
         if: {text: [port is already allocated]}
       - id: address-already-in
         cause: A host process has the port, such as a package-installed controller or router.
-        check: run `sudo ss -ltnp 'sport = :PORT'`.
+        check: run `sudo ss -ltnp 'sport = :<port>'`.
         if: {text: [address already in use]}
     steps:
       - check: Find the container or process using the port.
@@ -153,37 +153,36 @@ signatures:
       and `ziti-host` as 65534.
     causes:
       - cause: Docker created the bind-mounted host directory as root.
-        check: run `ls -ldn DIR`.
+        check: run `ls -ldn <dir>`.
       - cause: The volume was created by an older image or with a different `user:`.
-        check: run `docker inspect CONTAINER | grep -E '"(User|Source|Destination)"'`.
+        check: run `docker inspect <container> | grep -E '"(User|Source|Destination)"'`.
       - cause: SELinux is denying access despite correct ownership.
         check: run `sudo ausearch -m avc -ts recent`.
       - cause: In Kubernetes, the storage ignores `fsGroup`, as NFS and hostPath do.
-        check: run `kubectl -n NAMESPACE exec POD -- ls -ldn /persistent`.
+        check: run `kubectl -n <namespace> exec <pod> -- ls -ldn /persistent`.
         if: {platform: kubernetes}
     steps:
       - check: Find the container's user and volume.
         command: docker inspect {.container} | grep -E '"(User|Source|Destination)"'
         run-on: the container host
       - repair: >-
-          Stop the container and make that user the owner of the volume shown as `Source`. For ziti-host, use 65534
-          instead of 2171.
+          If that user does not own the volume shown as `Source`, stop the container and change the owner. For
+          ziti-host, use 65534 instead of 2171.
         command: docker stop {.container} && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
         run-on: the container host
         warning: >-
           this changes the owner of everything in the volume, so use it only on a directory dedicated to this
           container.
-        risky: true # REVIEW
-      - repair: Start the container.
-        command: docker compose up -d
-        run-on: the container host
-      - repair: If SELinux is denying access, add `:Z` to the volume in the Compose file and recreate the container.
-        command: docker compose up -d
+        risky: true
+      - repair: If SELinux is denying access, add `:Z` to the volume in the Compose file.
         run-on: the container host
         warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
       - repair: >-
           If Kubernetes storage ignores `fsGroup`, make UID 2171 the owner of the volume's directory on that storage.
         if: {platform: kubernetes}
+      - repair: Start the container.
+        command: docker compose up -d
+        run-on: the container host
 
   - id: container-mounts-folder-for-file
     title: Docker cannot mount a directory onto a file
@@ -222,7 +221,7 @@ signatures:
       - repair: Load the `tun` module and start the container.
         command: sudo modprobe tun && docker compose up -d
         run-on: the container host
-      - repair: Configure the module to load at boot.
+      - prevent: Configure the `tun` module to load at boot.
         command: echo tun | sudo tee /etc/modules-load.d/tun.conf
         run-on: the container host
       - repair: If the container only hosts services, use the `openziti/ziti-host` image, which needs no TUN device.
@@ -244,7 +243,7 @@ signatures:
       - cause: Startup was just slow.
         check: '`docker ps` shows `healthy` shortly afterward.'
     steps:
-      - check: Check the unhealthy container's status and log.
+      - investigate: Check the unhealthy container's status and log.
         command: docker compose ps; docker logs --tail 50 {.container}
         run-on: the container host
       - repair: Rerun Compose once the container is healthy, fixing any logged errors first.
@@ -266,7 +265,7 @@ signatures:
       - cause: The volume is read-only, or its file system does not allow `chown`.
         check: read the init container's log.
     steps:
-      - check: Read the failed service's log.
+      - investigate: Read the failed service's log.
         command: docker compose logs {.service}
         run-on: the container host
       - repair: Fix the error and rerun Compose.
@@ -316,16 +315,17 @@ signatures:
       - repair: If it is stopped and you want to keep it, start it.
         command: docker start {.name}
         run-on: the container host
-      - repair: If you want to replace it, first confirm that its data is in a volume.
+      - check: If you want to replace it, first confirm that its data is in a volume.
         command: docker inspect {.name} | grep -E '"(Source|Destination)"'
         run-on: the container host
         warning: >-
           if no mount covers the data directory, save it with `docker cp` before removing anything.
-      - repair: Remove the old container, then start the new one with the same volume.
+      - repair: If its data is in a volume, remove the old container, then start the new one with the same volume.
         command: docker rm {.name}
         run-on: the container host
         warning: >-
           confirm that the container is your old OpenZiti one. Removing it deletes any data that is not in a volume.
+        risky: true
 
   - id: image-source-limits-downloads
     title: Docker Hub pull rate limit reached
@@ -394,13 +394,13 @@ signatures:
       - check: List Docker networks and host routes.
         command: 'docker network ls; @show-routes'
         run-on: the container host
-      - repair: Remove unused networks.
+      - repair: If networks from earlier projects are using the ranges, remove the unused networks.
         command: docker network prune
         run-on: the container host
         warning: >-
           stopped containers lose their networks too. Start them with `docker compose up -d --force-recreate`, which
           keeps only the data in their volumes.
-        risky: true # REVIEW
+        risky: true
       - repair: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
         run-on: the container host
 
@@ -426,7 +426,7 @@ signatures:
       - cause: The router is not enrolled, or its advertised address is unreachable.
         if: {text: [timed out waiting]}
     steps:
-      - check: Read the preceding messages and the controller's log.
+      - investigate: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
         run-on: the container host
       - repair: >-
@@ -434,12 +434,12 @@ signatures:
           delete `access-control.init`.
         command: docker compose up -d
         run-on: the container host
-      - repair: If setup fails again and the network is disposable, delete it and start over.
+      - check: If setup fails again, check whether the network has any identity or service that you need.
+      - repair: If it has none, delete the network and start over.
         command: docker compose down -v && docker compose up -d
         run-on: the container host
         warning: '`-v` deletes the entire network, including its certificates, identities and services.'
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: quickstart-already-set-up
     title: Docker quickstart is already initialized

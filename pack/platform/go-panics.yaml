@@ -243,16 +243,22 @@ signatures:
         The corrupt file is `raft.db` if the stack trace includes `raft-boltdb`, and the controller's database
         otherwise.
     steps:
-      - repair: Check the disk, preserve the files and restart the controller.
-      - repair: If the crash recurs and the other members are healthy, reset this controller and rejoin it.
+      - investigate: Check the kernel log for disk errors.
+        command: sudo dmesg | tail -50
+        run-on: the controller's host
+      - repair: Back up the data directory, then restart the controller.
+      - check: If the crash recurs in a cluster, check that the other members have a leader.
+        command: '@cluster list'
+        run-on: another member, as root
+      - repair: If they do, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: If the crash recurs on the only controller, restore its latest backup.
         command: zlog rules show database-corrupt
         warning: all changes since the backup will be lost.
+        risky: true
     samples:
       match:
         - |-
@@ -316,13 +322,15 @@ signatures:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.
     steps:
-      - repair: If the other members are healthy, reset this controller and rejoin it.
+      - check: Check whether the other members are still running and have a leader.
+        command: '@cluster list'
+        run-on: another member, as root
+      - repair: If they have a leader and only this controller crashes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
-      - repair: Otherwise, keep the data, upgrade and report the stack trace.
+        risky: true
+      - prevent: If every member crashes at the same index, keep the data, upgrade and report the stack trace.
     samples:
       match:
         - |-
@@ -358,13 +366,15 @@ signatures:
       - '`raft.db` or the snapshots are missing, mismatched or corrupt, if the panic recurs at every startup.'
       - The disk is full or failing, if storage errors come just before the panic.
     steps:
-      - repair: Fix any disk problem.
-      - repair: If the panic recurs and the other members are healthy, reset this controller and rejoin it.
+      - investigate: Look for storage errors just before the panic, and fix any disk problem.
+      - check: If the panic recurs on a healthy disk, check that the other members have a leader.
+        command: '@cluster list'
+        run-on: another member, as root
+      - repair: If they do, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - |-

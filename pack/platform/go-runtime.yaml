@@ -288,7 +288,7 @@ signatures:
       - cause: This type of request triggers a controller bug.
         check: read the stack trace in the message.
     steps:
-      - repair: Save the stack trace, and check for a newer version.
+      - prevent: Save the stack trace, and check for a newer version.
         run-on: the controller's host
       - prevent: If no version fixes the panic, report it with the stack trace.
     samples:
@@ -313,8 +313,8 @@ signatures:
     causes:
       - This type of request triggers a controller bug, which may be fixed in a later version.
     steps:
-      - repair: If the panic recurs, upgrade the controller to the latest version.
-      - check: >-
+      - prevent: If the panic recurs, upgrade the controller to the latest version.
+      - investigate: >-
           Search the OpenZiti issues for {crash.called|the first function below the panic} to find a workaround. If
           there is no match, report the stack trace.
 

@@ -16,7 +16,7 @@ signatures:
       unaffected.
     causes:
       - cause: The release is being upgraded from chart version 1 or 2.
-        check: run `helm -n NAMESPACE list`.
+        check: run `helm -n <namespace> list`.
       - cause: The upgrade used `--reuse-values`, which omits the chart's new values.
         if: {text: [nil pointer … .mode]}
       - cause: The value is not `standalone`, `cluster-init`, `cluster-join` or `cluster-migrate`.
@@ -28,8 +28,8 @@ signatures:
       - repair: Back up the database before the upgrade migrates it.
         command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
         warning: >-
-          the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n NAMESPACE exec
-          deploy/ziti-controller -c ziti-controller -- cat FILE > copy.db`.
+          the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n <namespace> exec
+          deploy/ziti-controller -c ziti-controller -- cat <file> > copy.db`.
       - repair: >-
           Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with that file
           instead of `--reuse-values`.
@@ -56,8 +56,8 @@ signatures:
         if: {text: [trustDomain]}
       - cause: >-
           The joining member's `edgeSignerPki.alternativeIssuer` is not set to the first member's
-          `FIRST-RELEASE-edge-root-issuer` in the same namespace.
-        check: run `kubectl -n NAMESPACE get issuer`.
+          `<first-release>-edge-root-issuer` in the same namespace.
+        check: run `kubectl -n <namespace> get issuer`.
         if: {text: [alternativeIssuer]}
       - cause: The joining member's `endpoint` is not set to the first member's HOST:PORT, without `tls:`.
         if: {text: [endpoint]}
@@ -76,7 +76,7 @@ signatures:
     meaning: The address that clients and routers use to reach the controller is not set. Helm made no changes.
     causes:
       - cause: The upgrade set only some values, so Helm reset the others to the chart's defaults.
-        check: run `helm -n NAMESPACE get values RELEASE`.
+        check: run `helm -n <namespace> get values <release>`.
       - cause: The value has not been set yet for a new installation.
     steps:
       - repair: If the release exists, save its current values.
@@ -152,7 +152,7 @@ signatures:
       - cause: They were never installed in this cluster.
         check: run `kubectl get crd | grep cert-manager.io`.
       - cause: Controller chart version 1 bundled them, and upgrading to version 2 removed them.
-        check: run `helm -n NAMESPACE history RELEASE`.
+        check: run `helm -n <namespace> history <release>`.
     steps:
       - repair: If a controller is already installed, back up its certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
@@ -180,7 +180,7 @@ signatures:
       keep working but are not renewed until cert-manager runs.
     causes:
       - cause: The controller chart was upgraded from version 1, which bundled cert-manager.
-        check: run `helm -n NAMESPACE history RELEASE`.
+        check: run `helm -n <namespace> history <release>`.
       - cause: The cluster already runs cert-manager under another release name.
         check: run `kubectl get deployment -A | grep cert-manager`.
     steps:
@@ -239,7 +239,7 @@ signatures:
       - cause: trust-manager is not installed or not running.
         check: run `kubectl get pods -A | grep trust-manager`.
       - cause: A certificate has not been issued yet.
-        check: run `kubectl -n NAMESPACE get certificate`.
+        check: run `kubectl -n <namespace> get certificate`.
       - cause: >-
           The pod's namespace, such as zrok's, does not match `ctrlPlaneCasBundle.namespaceSelector`, or its chart
           references a different controller.
@@ -255,7 +255,7 @@ signatures:
           updating.
       - repair: If the namespace label is missing, add it.
         command: kubectl label namespace {.other-namespace} {.key}={.value}
-      - repair: Wait up to two minutes for the pod to start.
+      - confirm: Wait up to two minutes for the pod to start.
         command: kubectl -n {.namespace} get pods -w
 
   - id: trust-source-not-found
@@ -275,7 +275,7 @@ signatures:
       - cause: trust-manager's trust namespace is not the controller's namespace.
         check: run `kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace`.
       - cause: cert-manager has not issued the certificate yet.
-        check: run `kubectl -n NAMESPACE get certificate`.
+        check: run `kubectl -n <namespace> get certificate`.
     steps:
       - check: >-
           Compare the trust namespace with the controller's. If they differ, see
@@ -300,7 +300,7 @@ signatures:
       - cause: cert-manager is not running.
         check: run `kubectl -n cert-manager get pods`.
       - cause: The issuer is not ready, or a joining member references one outside its namespace.
-        check: run `kubectl -n NAMESPACE get issuer`.
+        check: run `kubectl -n <namespace> get issuer`.
       - cause: The secret was deleted.
         check: cert-manager recreates it automatically.
     steps:
@@ -332,10 +332,10 @@ signatures:
       - cause: A joining member is in a different namespace from the first member's Issuer.
         check: run `kubectl get issuer -A`.
       - cause: The root or signer secret was deleted.
-        check: run `kubectl -n NAMESPACE get secret | grep edge`.
+        check: run `kubectl -n <namespace> get secret | grep edge`.
       - {id: issuer-not-found, if: {text: ['"Issuer" not found']}}
     steps:
-      - investigate: Find out which issuer is not ready and why.
+      - check: Find out which issuer is not ready and why.
         command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer {.name}
       - repair: If this is a joining member, install it in the namespace of the first member's Issuer.
         for: issuer-not-found

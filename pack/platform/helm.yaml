@@ -14,18 +14,18 @@ signatures:
       unaffected.
     causes:
       - cause: The command was interrupted by Ctrl-C, a dropped connection or a failed pipeline.
-        check: the last revision in `helm -n NAMESPACE history RELEASE` is `pending-…`.
+        check: the last revision in `helm -n <namespace> history <release>` is `pending-…`.
       - cause: Another operator is updating the release.
         check: ask your team.
     steps:
       - check: Check how long the last revision has been pending. If it is only a few minutes, wait.
         command: helm -n {.namespace} history {.release|the Helm release}
-      - repair: If the revision is stuck, delete its release secret, replacing N with the revision number.
-        command: kubectl -n {.namespace} delete secret sh.helm.release.v1.{.release|the Helm release}.vN
+      - repair: If the revision is stuck, delete its release secret.
+        command: kubectl -n {.namespace} delete secret sh.helm.release.v1.{.release|the Helm release}.v{.revision|the number of the pending revision}
         warning: >-
           delete only the last revision, and only if it is pending. Never run `helm uninstall`; it also deletes the
           volume with the database and all identities.
-        risky: true # REVIEW
+        risky: true
       - repair: Rerun the Helm command with the same values.
         warning: avoid `helm rollback`; an older controller cannot open a database that the newer one has migrated.
 
@@ -44,7 +44,7 @@ signatures:
       continues the rollout.
     causes:
       - cause: A pod is failing to start.
-        check: run `kubectl -n NAMESPACE get pods`.
+        check: run `kubectl -n <namespace> get pods`.
       - cause: An image pull or database migration is taking longer than the timeout.
         check: the pods become ready shortly afterward.
     steps:
@@ -66,7 +66,7 @@ signatures:
       volume. A rolled-back controller cannot open a database that the newer version has migrated.
     causes:
       - cause: The pods did not become ready before the timeout.
-        check: run `kubectl -n NAMESPACE get events --sort-by=.lastTimestamp | tail -30`.
+        check: run `kubectl -n <namespace> get events --sort-by=.lastTimestamp | tail -30`.
       - cause: Kubernetes rejected a resource, or a hook failed.
         check: read the rest of the error.
     steps:
@@ -89,7 +89,7 @@ signatures:
       - cannot re-use a name that is still in use # helm 3.17 pkg/action/install.go:547
     meaning: '`helm install` made no changes because the release exists, possibly from a failed attempt.'
     steps:
-      - prevent: >-
+      - repair: >-
           If the release is your own earlier attempt, upgrade it with the same values. Otherwise, choose another name.
         command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: >-
@@ -108,11 +108,11 @@ signatures:
       The command could not connect to its server. `kubectl`, `helm` and older `ziti` CLIs share this wording, so
       identify the server by its port.
     causes:
-      - id: localhost-8080
+      - id: no-kubeconfig
         cause: '`kubectl` or `helm` has no kubeconfig, which is common with `sudo` or k3s.'
         check: run `echo $KUBECONFIG; ls ~/.kube/config`.
         if: {text: ['localhost:8080']}
-      - id: 1280-2
+      - id: controller-down
         cause: The controller is down or listening on a different address; `localhost` may resolve to `::1`.
         check: run `sudo ss -ltnp 'sport = :1280'`.
         if: {text: [':1280']}
@@ -121,11 +121,11 @@ signatures:
       - repair: Set `KUBECONFIG` to your kubeconfig file. The path shown is for k3s.
         command: export KUBECONFIG=/etc/rancher/k3s/k3s.yaml
         run-on: the k3s host, as root
-        for: localhost-8080
+        for: no-kubeconfig
       - check: Check that the controller is listening, and on which address.
         command: '@show-port 1280'
         run-on: the controller's host
-        for: 1280-2
+        for: controller-down
       - check: If the command was `kubectl` or `helm`, check its current context.
         command: kubectl config current-context; kubectl get nodes
 
@@ -142,13 +142,13 @@ signatures:
       from a secret to a volume.
     causes:
       - cause: The volume cannot be provisioned or mounted.
-        check: run `kubectl -n NAMESPACE get pvc`.
+        check: run `kubectl -n <namespace> get pvc`.
       - cause: The hook's image cannot be pulled.
-        check: run `kubectl -n NAMESPACE get pods`.
+        check: run `kubectl -n <namespace> get pods`.
     steps:
       - repair: Back up the secrets, which may still hold the identity.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: protect this file; it contains private keys.
-      - check: Read the hook job's log.
+      - investigate: Read the hook job's log.
         command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers --ignore-errors
       - repair: Fix the error and rerun the upgrade.

@@ -15,7 +15,7 @@ signatures:
       applied.
     causes:
       - cause: The `persistence` values changed, or the values file was omitted.
-        check: run `helm -n NAMESPACE get values RELEASE`.
+        check: run `helm -n <namespace> get values <release>`.
     steps:
       - check: List the current PVC settings.
         command: kubectl -n {.namespace} get pvc -o wide
@@ -41,9 +41,9 @@ signatures:
       - cause: The container runs out of memory.
         check: the pod description shows `OOMKilled`.
     steps:
-      - check: Read the previous container's log.
+      - investigate: Read the previous container's log.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
-      - check: If the log is empty, check the termination reason.
+      - investigate: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
       - repair: Restart the deployment once the cause is fixed, to skip the backoff.
         command: kubectl -n {.namespace} rollout restart deployment {.deployment|the deployment name}
@@ -61,7 +61,7 @@ signatures:
     meaning: The node failed to pull the image, so the pod cannot start.
     causes:
       - cause: The version in `image.tag` does not exist.
-        check: run `kubectl -n NAMESPACE get pod POD -o yaml | grep image:`.
+        check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep image:`.
         if: {text: [not found]}
       - cause: The registry is rate-limiting pulls.
         if: {text: [429, toomanyrequests]}
@@ -93,7 +93,7 @@ signatures:
     meaning: The container exceeded its memory limit. All of its connections dropped, and Kubernetes is restarting it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
-        check: run `kubectl -n NAMESPACE get pod POD -o yaml | grep -A6 resources`.
+        check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep -A6 resources`.
       - cause: The process is leaking memory.
         check: track `kubectl top pod` over several days.
     steps:
@@ -131,18 +131,18 @@ signatures:
         check: '`kubectl get storageclass` lists none as `(default)`.'
         confirmed-by: [no storage class is set]
       - cause: The storage class does not support the access mode, such as the tunneler chart's `ReadWriteMany`.
-        check: run `kubectl -n NAMESPACE describe pvc`.
+        check: run `kubectl -n <namespace> describe pvc`.
       - cause: The storage provider is out of capacity.
         check: read the PVC's events.
     steps:
-      - investigate: Find out why provisioning failed.
+      - check: Find out why provisioning failed.
         command: kubectl get storageclass; kubectl -n {.namespace} get pvc; kubectl -n {.namespace} describe pvc
       - repair: >-
-          If this is a new installation, set `persistence.storageClass` (`pvc.storageClass` for the tunneler), delete
-          the unbound PVC and upgrade.
+          If this is a new installation without a suitable storage class, set `persistence.storageClass`
+          (`pvc.storageClass` for the tunneler), delete the unbound PVC and upgrade.
         command: kubectl -n {.namespace} delete pvc {.name}
         warning: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
           `secret.existingSecretName`, which disables certificate renewal.
@@ -170,22 +170,24 @@ signatures:
     meaning: The volume supports only one node at a time, so the new pod waits for the old one to release it.
     causes:
       - cause: The old pod is still terminating.
-        check: run `kubectl -n NAMESPACE get pods -o wide`.
+        check: run `kubectl -n <namespace> get pods -o wide`.
       - cause: The old pod's node is down and cannot detach the volume.
         check: run `kubectl get nodes`.
       - cause: An older router chart starts the new pod before stopping the old one.
-        check: run `kubectl -n NAMESPACE get deploy NAME -o yaml | grep -A3 strategy`.
+        check: run `kubectl -n <namespace> get deploy <name> -o yaml | grep -A3 strategy`.
     steps:
       - check: Find the old pod and its node.
         command: kubectl -n {.namespace} get pods -o wide; kubectl get nodes
       - repair: If the old pod is still running, scale its deployment to 0 and back. A deleted pod would be recreated.
         command: kubectl -n {.namespace} scale --replicas=0 deployment/{.deployment|the deployment name} && kubectl -n {.namespace} wait --for=delete pod/{.old-pod} --timeout=120s; kubectl -n {.namespace} scale --replicas=1 deployment/{.deployment|the deployment name}
         warning: this drops connections through that pod.
-      - check: If its node is down, confirm that the node is powered off, then force-delete the pod.
+      - check: If the old pod's node is down, confirm that the node is powered off.
+      - repair: If the node is powered off, force-delete the old pod.
         command: kubectl -n {.namespace} delete pod {.old-pod} --force --grace-period=0
         warning: >-
           do not force-delete if the node may only be partitioned; two controllers could write to the same database
           and corrupt it.
+        risky: true
     see-also: See the known bug openziti/helm-charts#357.
 
   - id: pod-finds-no-node
@@ -210,7 +212,7 @@ signatures:
         check: run `kubectl get pods -A -o wide`.
         if: {text: [free ports]}
       - cause: The pod does not tolerate a node taint.
-        check: run `kubectl describe node NODE | grep Taint`.
+        check: run `kubectl describe node <node> | grep Taint`.
         if: {text: [untolerated taint]}
     steps:
       - check: Read the pod's scheduling events.
@@ -229,7 +231,7 @@ signatures:
     causes:
       - id: admin-user
         cause: A custom admin secret does not use the keys `admin-user` and `admin-password`.
-        check: run `kubectl -n NAMESPACE describe secret NAME`.
+        check: run `kubectl -n <namespace> describe secret <name>`.
         if: {text: [admin-user, admin-password]}
       - cause: A custom router enrollment secret does not use the key `enrollmentJwt`.
         check: list the secret's keys.
@@ -264,16 +266,18 @@ signatures:
       needs. If the error is `forbidden`, no pod is created.
     causes:
       - cause: The namespace enforces the `baseline` or `restricted` level.
-        check: run `kubectl get namespace NAMESPACE --show-labels`.
+        check: run `kubectl get namespace <namespace> --show-labels`.
     steps:
-      - repair: If the pod is `ziti-edge-tunnel`, put it in a dedicated namespace and label that `privileged`.
-        command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
-        warning: any pod in this namespace can then take over its node, so run nothing else there.
       - repair: >-
           If you only host services, use the `ziti-host` chart, which needs no network privileges. At the `restricted`
           level, supply an enrolled identity with `secret.existingSecretName` to omit its root init container.
       - repair: >-
           For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
+      - check: Check whether the rejected pod is a `ziti-edge-tunnel` that must intercept traffic on its node.
+      - repair: If it is, put it in a dedicated namespace and label that `privileged`.
+        command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
+        warning: any pod in this namespace can then take over its node, so run nothing else there.
+        risky: true
 
   - id: node-port-taken
     title: Kubernetes NodePort is already allocated
@@ -286,7 +290,7 @@ signatures:
     meaning: Another Service uses the port, so the Helm command failed.
     causes:
       - cause: The port belongs to another release, or one that was not fully removed.
-        check: run `kubectl get svc -A | grep PORT`.
+        check: run `kubectl get svc -A | grep <port>`.
     steps:
       - check: Find the Service that uses the port.
         command: kubectl get svc -A | grep -w {.port}
@@ -303,7 +307,7 @@ signatures:
     meaning: The node ran short of disk space or memory. Kubernetes recreates the pod, possibly on another node.
     causes:
       - cause: Logs or images have filled the node's disk.
-        check: run `kubectl describe node NODE`.
+        check: run `kubectl describe node <node>`.
         if: {text: [ephemeral-storage]}
       - cause: The node's pods use more memory than it has.
         check: run `kubectl top node`.
@@ -311,7 +315,7 @@ signatures:
     steps:
       - check: Check that a replacement pod is running.
         command: kubectl -n {.namespace} get pods -o wide
-      - repair: Free resources on the node, or reserve them with `resources.requests`.
+      - prevent: Free resources on the node, or reserve them with `resources.requests`.
 
   - id: pod-restarted-by-health-check
     title: Container failed its liveness probe
@@ -331,10 +335,10 @@ signatures:
       - cause: The process hung.
         check: read its log before the restart.
       - cause: The router has not enrolled yet or has exited.
-        check: run `kubectl -n NAMESPACE logs POD --previous`.
+        check: run `kubectl -n <namespace> logs <pod> --previous`.
         if: {text: [no processes found]}
     steps:
-      - check: If the container was restarted, read its previous log.
+      - investigate: If the container was restarted, read its previous log.
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
       - prevent: >-
           If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
@@ -414,14 +418,14 @@ signatures:
       - cause: The controller's in-cluster hostname does not resolve.
         check: the admin login times out even with the correct password.
     steps:
-      - check: Read the `cluster-init` container's log.
+      - investigate: Read the `cluster-init` container's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
       - repair: If it failed, restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
       - repair: >-
-          If the password is wrong, restore it in the secret, base64-encoded (`printf %s PASSWORD | base64`), and
+          If the password is wrong, restore it in the secret, base64-encoded (`printf %s <password> | base64`), and
           restart the pod.
         command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
 
@@ -445,9 +449,9 @@ signatures:
       - cause: The controller is migrating its database or waiting for other members.
         check: read its log.
       - cause: The controller is in a crash loop.
-        check: '`kubectl -n NAMESPACE get pods` shows many restarts.'
+        check: '`kubectl -n <namespace> get pods` shows many restarts.'
     steps:
-      - check: Read the end of the controller's log.
+      - investigate: Read the end of the controller's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
 
   - id: controller-pod-makes-new-database
@@ -469,9 +473,9 @@ signatures:
         check: run `kubectl get pv; kubectl get pvc -A`.
       - cause: >-
           A standalone controller was switched to `cluster.mode: cluster-init`, which ignores the existing `ctrl.db`.
-        check: run `kubectl -n NAMESPACE exec deploy/ziti-controller -c ziti-controller -- ls -l /persistent`.
+        check: run `kubectl -n <namespace> exec deploy/ziti-controller -c ziti-controller -- ls -l /persistent`.
       - cause: '`persistence.enabled` is false, so data is lost with each pod.'
-        check: run `helm -n NAMESPACE get values RELEASE -a | grep -A3 persistence`.
+        check: run `helm -n <namespace> get values <release> -a | grep -A3 persistence`.
     steps:
       - repair: If a network existed before, stop the controller to prevent writes to the empty database.
         command: kubectl -n {.namespace} scale deployment ziti-controller --replicas=0
@@ -556,7 +560,7 @@ signatures:
       - cause: The controller in the job exited with an error.
         check: read the job's log.
     steps:
-      - check: Read the migration job's log. If a different job failed, read its log instead and stop here.
+      - investigate: Read the migration job's log. If a different job failed, read its log instead and stop here.
         command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
       - check: Find the last standalone revision and its chart version, if you need to restore service now.
         command: helm -n {.namespace} history {.release|the Helm release}
@@ -565,16 +569,17 @@ signatures:
         warning: >-
           roll back only to the same chart version, because an older controller may not open the database. Do not roll
           back after running as `cluster-init`; later changes would be lost.
-      - repair: >-
-          To retry instead of rolling back, move the failed attempt's data directory aside, or the old data will not be
-          imported.
+      - check: >-
+          To retry instead of rolling back, first check in the release's earlier values that it has never run as
+          `cluster-init`.
+      - repair: If it never has, move the failed attempt's data directory aside, or the old data will not be imported.
         command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
         warning: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
-      - repair: Delete the job and rerun the upgrade with `cluster-migrate`.
+        risky: true
+      - repair: Then delete the failed job and rerun the upgrade with `cluster-migrate`.
         command: kubectl -n {.namespace} delete job ziti-controller-migrate
         warning: delete only the job, not the PVC, which holds the database.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: tunneler-pod-without-dbus
     title: Tunneler pod cannot mount the node's D-Bus socket
@@ -610,7 +615,7 @@ signatures:
     meaning: This host cannot yet resolve the names of the network running in minikube.
     causes:
       - cause: The hosts file entry is missing.
-        check: run `getent hosts NAME`.
+        check: run `getent hosts <name>`.
       - cause: On macOS or Windows, `minikube tunnel` is not running.
       - cause: MetalLB has not assigned Traefik an address.
         check: read the address pools that the script prints next.

@@ -73,7 +73,7 @@ signatures:
         cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.
         if: {text: [YAML parse error on]}
     steps:
-      - repair: Run the same command with `helm template --debug`, and read the line that the error names.
+      - check: Run the same command with `helm template --debug`, and read the line that the error names.
         for: yaml-parse-error
       - repair: If your values are not at fault, use another version of the chart.
         for: yaml-parse-error

@@ -38,7 +38,9 @@ signatures:
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
     steps:
-      - repair: Start the process if it has not restarted automatically.
+      - restore: Start the process if it has not restarted automatically.
+        run-on: '{.at|the affected host}'
+        for: stopped
       - prevent: Upgrade to the latest version.
       - prevent: If that version also aborts, report the message and the log lines before it.
     samples:
@@ -58,8 +60,8 @@ signatures:
     causes:
       - cause: The app hit a bug, which may be fixed in a later version.
     steps:
-      - repair: Update the app, and open it again.
-      - repair: If it still crashes, save the stack trace for a bug report.
+      - prevent: Update the app, and open it again.
+      - prevent: If the updated app also crashes, save the stack trace for a bug report.
         command: adb logcat -b crash -d
         run-on: a computer that is connected to the device
     samples:

@@ -15,15 +15,14 @@ signatures:
       A controller or router advertises or listens on {host|an address}, but its own certificate is not valid for that
       name. A missing advertised address prevents startup in 1.4.0 and later.
     steps:
-      - repair: Find {host|the address} in the configuration, and correct it if it is a mistake.
+      - check: Find {host|the address} in the configuration, and correct it if it is a mistake.
       - repair: >-
-          If it is a public name, such as that of a WebSocket listener, add a certificate for it to `alt_server_certs`.
-      - repair: >-
-          Otherwise, reissue the certificate with that name. For a controller, see
+          If the address is correct and is not a public name, reissue the certificate with it. For a controller, see
           `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: >-
+          If it is a public name, such as that of a WebSocket listener, add a certificate for it to `alt_server_certs`.
     samples:
       match:
         - '{"msg":"identity is not valid for provided host: [edge.test]. is valid for: [localhost]"}'

@@ -72,7 +72,7 @@ signatures:
       - repair: Finish the upgrade, keeping your versions of the files.
         command: sudo dpkg --force-confdef --force-confold --configure -a
         run-on: the host
-      - check: Check that the service is running.
+      - confirm: Confirm that the service is running.
         command: systemctl status ziti-controller ziti-router
         run-on: the host
       - check: Compare each modified file with its `.dpkg-dist` counterpart.
@@ -128,7 +128,7 @@ signatures:
       - repair: Download the current signing key.
         command: '@curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg'
         run-on: the host
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: Update the package lists.
         command: sudo apt-get update
@@ -240,7 +240,7 @@ signatures:
         warning: >-
           this drops all OpenZiti connections on the host. If your own session uses OpenZiti, you are locked out
           unless the new version starts.
-      - check: Check the tunneler's status and version.
+      - confirm: Confirm that the tunneler is running the new version.
         command: '@status ziti-edge-tunnel; @tunneler version'
         run-on: the client
     see-also: On Red Hat and Fedora, the upgrade restarts the service.
@@ -282,7 +282,7 @@ signatures:
         run-on: the client
         warning: >-
           the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
-          cat FILE.jwt)" --identity NAME`.
+          cat <file>.jwt)" --identity <name>`.
         for: unreadable
       - repair: Download the identity's JWT again and add it to the running tunneler.
         command: '@tunneler add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}'

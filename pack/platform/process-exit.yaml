@@ -25,11 +25,12 @@ signatures:
       - cause: The process hit a bug, which may be fixed in a later version.
       - cause: An identity file is corrupt or was copied from another host, if the crash recurs at every startup.
     steps:
-      - check: Check whether the process has restarted, and start it if not.
+      - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
-        run-on: the affected host
-      - repair: If the crash recurs, upgrade to the latest version.
-      - repair: If the latest version also crashes, save the stack trace for a bug report.
+        run-on: '{.at|the affected host}'
+        for: stopped
+      - prevent: If the crash recurs, upgrade to the latest version.
+      - prevent: If the latest version also crashes, save the stack trace for a bug report.
         command: sudo coredumpctl info -1
         run-on: the affected host
 
@@ -272,11 +273,11 @@ diagnoses:
     causes:
       - {id: zrok, if: {text: [zrok]}}
     remedy:
-      - check: Check whether the process has restarted.
+      - repair: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: '{node}'
-        for: not zrok
-      - repair: If the panic recurs, upgrade to the latest version.
+        for: [not zrok, stopped]
+      - prevent: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - investigate: >-
           Search {end.tracker|the program's issue tracker} for the message and `{end.crash.called|the first
@@ -308,13 +309,14 @@ diagnoses:
     summary: '{node} exited after receiving {dump.signal}.'
     cause: SIGQUIT and SIGABRT usually come from an operator or a watchdog. SIGSEGV, SIGBUS and SIGILL indicate a crash.
     remedy:
-      - check: Check whether the process has restarted.
+      - repair: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: '{node}'
-      - check: >-
-          For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the process was
-          doing.
-      - repair: Use `ziti agent stack` for future dumps, which leaves the process running.
+        for: stopped
+      - investigate: >-
+          For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the process
+          was doing.
+      - prevent: Use `ziti agent stack` for future dumps, which leaves the process running.
     confirm:
       - command: sudo journalctl -u 'ziti*'
         expect: '`status=2` and a SIGQUIT message'
@@ -390,7 +392,7 @@ diagnoses:
       - investigate: Check for OOM kills and segmentation faults.
         command: sudo journalctl -k --grep 'oom|segfault'
         run-on: '{node}'
-      - check: Read the exit status in systemd or the container runtime. Status 137 or `9/KILL` means SIGKILL.
+      - investigate: Read the exit status in systemd or the container runtime. Status 137 or `9/KILL` means SIGKILL.
         command: systemctl status 'ziti*'
         run-on: '{node}'
     confirm:
@@ -417,12 +419,13 @@ diagnoses:
     summary: '{node} received a snapshot and exited, as it must in order to load one. Its log ends there.'
     cause: The exit status is 0, so a unit with `Restart=on-failure` does not start it again.
     remedy:
-      - repair: Start the controller.
+      - restore: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
-      - repair: >-
-          Set `Restart=always` in its unit. Without a service manager, 2.0 and later can restart themselves with
-          `cluster.restartSelfOnSnapshot: true`.
+        for: stopped
+      - prevent: >-
+          Set `Restart=always` in the controller's unit. Without a service manager, 2.0 and later can restart
+          themselves with `cluster.restartSelfOnSnapshot: true`.
     confirm:
       - command: systemctl show ziti-controller -p ActiveState -p Restart
         expect: '`inactive`, and a policy other than `always`'
@@ -455,7 +458,7 @@ diagnoses:
         command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot
         run-on: '{node}'
         for: not resolved
-      - repair: If the controller is still down, start it.
+      - restore: If the controller is still down, start it.
         command: '@start ziti-controller'
         run-on: '{node}'
         warning: >-

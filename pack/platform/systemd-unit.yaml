@@ -16,17 +16,17 @@ signatures:
     causes:
       - id: no-such-file
         cause: The binary was removed, or `ExecStart` points to an old version's directory.
-        check: run `systemctl cat SERVICE | grep ExecStart`, then `ls -l` on that path.
+        check: run `systemctl cat <unit> | grep ExecStart`, then `ls -l` on that path.
         if: {text: [No such file or directory]}
       - id: permission-denied
         cause: >-
           The binary is not executable, or SELinux blocks it because it is in a home directory, as with the
           quickstart.
-        check: run `ls -lZ BINARY` and `sudo ausearch -m avc -ts recent`.
+        check: run `ls -lZ <binary>` and `sudo ausearch -m avc -ts recent`.
         if: {text: [Permission denied]}
       - id: exec-format-error
         cause: The binary was built for a different CPU architecture.
-        check: compare `uname -m` with `file BINARY`.
+        check: compare `uname -m` with `file <binary>`.
         if: {text: [Exec format error]}
     steps:
       - repair: Make the binary executable for the service user.
@@ -70,11 +70,11 @@ signatures:
     meaning: The host cannot natively run this build, for example amd64 on an arm64 host.
     causes:
       - cause: The image came from a different host, or `--platform` or `DOCKER_DEFAULT_PLATFORM` is set.
-        check: compare `docker image inspect IMAGE | grep Architecture` with `uname -m`.
+        check: compare `docker image inspect <image> | grep Architecture` with `uname -m`.
       - cause: The host is 32-bit ARM, and images exist only for amd64 and arm64.
         check: '`uname -m` shows `armv7l` or `armv6l`.'
       - cause: The wrong binary was downloaded.
-        check: run `file BINARY`.
+        check: run `file <binary>`.
     steps:
       - check: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
         command: uname -m
@@ -97,9 +97,9 @@ signatures:
     meaning: systemd could not change to the directory, so the process did not start.
     causes:
       - cause: The directory was moved or deleted, or its volume is not mounted.
-        check: run `systemctl show SERVICE -p WorkingDirectory` and `findmnt -T DIR`.
+        check: run `systemctl show <unit> -p WorkingDirectory` and `findmnt -T <dir>`.
       - cause: The directory is inside a home directory that the service user cannot enter.
-        check: run `sudo namei -l DIR`.
+        check: run `sudo namei -l <dir>`.
     steps:
       - check: Look up the working directory and check that it exists.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
@@ -128,7 +128,7 @@ signatures:
         cause: A downgrade from 2.x to 1.x conflicts with the MIGRATED.txt directory left in /var/lib/private.
         check: run `sudo ls -la /var/lib/private/ziti-controller`.
         if: {text: [File exists]}
-      - id: device-or-resource
+      - id: mount-point
         cause: The data directory is a mount point and cannot be moved.
         check: run `findmnt -T /var/lib/ziti-controller`.
         if: {text: [Device or resource busy]}
@@ -136,7 +136,7 @@ signatures:
         check: run `df -h /var/lib; findmnt -T /var/lib`.
         if: {not-text: [File exists, Device or resource busy]}
     steps:
-      - investigate: Find out which directory holds the data. For a router, replace `controller` with `router`.
+      - check: Find out which directory holds the data. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
         run-on: the host
       - repair: >-
@@ -145,7 +145,8 @@ signatures:
         command: sudo rm /var/lib/private/ziti-controller/MIGRATED.txt && sudo rmdir /var/lib/private/ziti-controller
         run-on: the host
         warning: if it contains other files, both directories hold data. Back up both before removing anything.
-        for: not device-or-resource
+        for: not mount-point
+        risky: true
       - repair: >-
           If the data is on its own volume, mount it at /var/lib/private/ziti-controller instead and remove the empty
           mount point. For a router, replace `controller` with `router`.
@@ -155,7 +156,7 @@ signatures:
         versions: <2.0
         for: not file-exists
       - repair: If /var/lib is full or read-only, free some space or make it writable.
-        for: not file-exists or device-or-resource
+        for: not file-exists or mount-point
       - repair: Start the service. For a router, replace `controller` with `router`.
         command: '@start ziti-controller'
         run-on: the host
@@ -177,7 +178,7 @@ signatures:
       /opt/openziti/etc/router/service.env.
     causes:
       - cause: The file was deleted or moved, and upgrades do not restore it.
-        check: run `systemctl show SERVICE -p EnvironmentFiles`.
+        check: run `systemctl show <unit> -p EnvironmentFiles`.
     steps:
       - check: Identify the missing file.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles
@@ -218,12 +219,13 @@ signatures:
       - check: If it is a Proxmox LXC container, list its features.
         command: pct config {.ctid|the container ID} | grep features
         run-on: the Proxmox host
-      - repair: Enable nesting, then restart the container.
+      - repair: If `nesting` is not among them, enable it, then restart the container.
         command: pct set {.ctid|the container ID} -features {.features|nesting=1 and the existing features}
         run-on: the Proxmox host
         warning: >-
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
           host, and the restart stops everything in the container.
+        risky: true
       - repair: If the error names a path, create it or remove it from the unit.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router}
         run-on: the host
@@ -247,10 +249,12 @@ signatures:
       - check: Check which capabilities the unit needs and whether the host is a container.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt
         run-on: the host
-      - repair: Grant the capability to the container, or move the service to a VM or physical host.
+      - repair: >-
+          If the host is a container without one of them, grant it that capability, or move the service to a VM or
+          physical host.
         run-on: the container host
         warning: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           If the tunneler only hosts services, override the unit to use `ziti-edge-tunnel run-host` and an empty
           `AmbientCapabilities=`.
@@ -269,9 +273,9 @@ signatures:
       although a running process is unaffected.
     causes:
       - cause: The override does not clear the original command with an empty `ExecStart=`.
-        check: run `systemctl cat SERVICE`.
+        check: run `systemctl cat <unit>`.
       - cause: Another setting is invalid.
-        check: run `systemd-analyze verify SERVICE`.
+        check: run `systemd-analyze verify <unit>`.
         if: {text: [bad unit file setting]}
     steps:
       - check: Review the unit and its overrides.
@@ -297,7 +301,7 @@ signatures:
     meaning: systemd is still using the previously loaded version of the unit.
     causes:
       - cause: A package upgrade or manual edit changed the unit.
-        check: run `systemctl show SERVICE -p NeedDaemonReload`.
+        check: run `systemctl show <unit> -p NeedDaemonReload`.
     steps:
       - repair: Reload the systemd configuration.
         command: sudo systemctl daemon-reload
@@ -378,7 +382,7 @@ signatures:
     meaning: The service cannot be started until it is unmasked.
     causes:
       - cause: The `ziti-edge-tunnel` Debian package was removed, which masks its unit.
-        check: run `systemctl status SERVICE`.
+        check: run `systemctl status <unit>`.
       - cause: An administrator masked the unit to keep it stopped.
     steps:
       - check: Confirm that the unit was not masked deliberately, and reinstall its package if that was removed.
@@ -406,6 +410,7 @@ signatures:
       - check: Check that the service has restarted, if it should have.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
-      - repair: If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
+      - investigate: >-
+          If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.
         command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > stop.log'
         run-on: the host

@@ -17,7 +17,7 @@ signatures:
       error is earlier in the log.
     causes:
       - cause: A custom unit without `RestartSec` exceeded the limit of 5 starts in 10 seconds.
-        check: run `systemctl show SERVICE -p RestartUSec -p StartLimitBurst`.
+        check: run `systemctl show <unit> -p RestartUSec -p StartLimitBurst`.
       - cause: An operator or a script started the service repeatedly.
         check: the packaged units wait 3 seconds between restarts and never reach the limit on their own.
     steps:
@@ -51,7 +51,7 @@ signatures:
       - cause: The process crashed or was killed at long intervals.
         check: compare the times of the restarts.
     steps:
-      - check: Read the messages before each exit, and fix the error in them.
+      - investigate: Read the messages before each exit, and fix the error in them.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
       - repair: >-
@@ -128,8 +128,9 @@ signatures:
       - repair: If it names a setting, file or port, correct that and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
-      - repair: >-
-          If it does not, save the full stack trace, run `zlog redact` on it and report it at github.com/openziti/ziti.
+      - prevent: >-
+          If the panic names no setting, file or port, save the full stack trace, run `zlog redact` on it and report
+          it at github.com/openziti/ziti.
         command: '@log-recent {.unit|the systemd unit, such as ziti-router} 1h > crash.log'
         run-on: the host
 
@@ -155,7 +156,7 @@ signatures:
       - investigate: Check the kernel log for an OOM kill.
         command: sudo journalctl _TRANSPORT=kernel --since '1 day ago' | grep -iE 'out of memory|oom-kill'
         run-on: the host
-      - confirm: Check whether the service has restarted.
+      - confirm: Confirm that the service is running again.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
@@ -195,26 +196,26 @@ signatures:
         if: {not-text: [Memory cgroup out of memory]}
         confirmed-by: [Killed process]
       - cause: The service's or container's memory limit is too low.
-        check: run `systemctl show SERVICE -p MemoryMax`.
+        check: run `systemctl show <unit> -p MemoryMax`.
         confirmed-by: [Memory cgroup out of memory]
       - cause: The process is leaking memory.
         check: track its memory use over several days.
       - {id: killed-process, if: {text: [Killed process]}}
-      - {id: memory-cgroup-out, if: {text: [Memory cgroup out of memory]}}
+      - {id: own-limit, if: {text: [Memory cgroup out of memory]}}
     steps:
       - investigate: >-
           Find out whether the host ran out of memory, or the process reached its own limit (`Memory cgroup`).
         command: sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'
         for: not killed-process
       - prevent: Raise the service's `MemoryMax` or the container's memory limit.
-        for: memory-cgroup-out
-      - repair: >-
+        for: own-limit
+      - prevent: >-
           Add memory to the host or, if the process reached its limit, raise the service's `MemoryMax` or the
           container's limit.
         for: not killed-process
-      - repair: Add memory to the host, or move other workloads elsewhere.
-        for: [killed-process, not memory-cgroup-out]
-      - repair: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
+      - prevent: Add memory to the host, or move other workloads elsewhere.
+        for: [killed-process, not own-limit]
+      - investigate: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
         command: '@agent pprof-heap -o heap.pprof'
         run-on: its host, as root
         for: any
@@ -235,12 +236,12 @@ signatures:
       - cause: The binary or its data is in a home directory, which services cannot access.
         check: '`tcontext=` contains `user_home` or `admin_home`.'
       - cause: Files moved with `mv` kept their old label.
-        check: run `ls -Z FILE`.
+        check: run `ls -Z <file>`.
       - cause: A directory is mounted into a container without `:Z`.
         check: '`tcontext=` does not contain `container_file`.'
       - {id: user-home, if: {text: [user_home, admin_home]}}
     steps:
-      - check: Find the denied file (`path` or `name`) and its label (`tcontext`).
+      - investigate: Find the denied file (`path` or `name`) and its label (`tcontext`).
         command: sudo ausearch -m avc -c ziti -ts today
         run-on: the host
       - repair: Restore the default labels on the package's files.
@@ -276,11 +277,12 @@ signatures:
       - investigate: Find the denied operation and its profile.
         command: sudo journalctl -k | grep apparmor= | grep ziti | tail
         run-on: the host
+      - repair: >-
+          If the operation is legitimate, allow it in that profile and reload the profile with `apparmor_parser -r`.
+        for: not docker-default
+        risky: true
       - check: >-
           Compare the container's privileges with the official Compose file, including `NET_ADMIN` and `privileged`.
         run-on: the container host
         warning: grant these privileges only to the tunneler or router, because they weaken container isolation.
         for: docker-default
-      - repair: >-
-          If the operation is legitimate, allow it in that profile and reload the profile with `apparmor_parser -r`.
-        for: not docker-default

@@ -26,7 +26,7 @@ reasons:
       certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or `-alpn ziti-link` for a router.
     causes:
       - cause: The identity or CA bundle predates a CA change.
-        check: compare `openssl s_client -connect HOST:PORT -showcerts` with the identity's `ca`.
+        check: compare `openssl s_client -connect <host>:<port> -showcerts` with the identity's `ca`.
         if: {state: tls-fails}
       - cause: The server does not send its intermediate certificate.
         check: '`openssl s_client -showcerts` shows only one certificate.'
@@ -69,7 +69,7 @@ reasons:
     see-also: A similar message containing `is before` is covered by `certificate-not-yet-valid`.
     causes:
       - cause: The certificate was not renewed.
-        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates`.
+        check: run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -dates`.
         if: {state: tls-fails}
       - cause: >-
           The certificate was renewed, but the process has not reloaded it. Before 2.0.0, a controller never reloads a
@@ -85,19 +85,20 @@ reasons:
       - check: Compare the certificate file's expiry date with the one in the error.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
         run-on: "{.peer|the peer's host}"
-        for: tls-fails
+        for: [tls-fails, not clock-wrong]
       - repair: If the file has expired, renew it with the same CA.
         run-on: "{.peer|the peer's host}"
         warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
-        for: tls-fails
+        for: [tls-fails, not clock-wrong]
       - repair: Restart the process to load the renewed certificate.
         command: '@restart {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
-        for: tls-fails
-      - repair: If `current time` in the error is wrong, correct the local clock instead.
+        for: [tls-fails, not clock-wrong]
+      - repair: If `current time` in the error is wrong, correct the local clock.
         command: '@show-clock'
         run-on: '{.at|the affected host}'
+        for: clock-wrong
 
   - id: certificate-not-yet-valid
     summary: certificate is not yet valid
@@ -117,11 +118,16 @@ reasons:
       - check: Check the local clock.
         command: '@show-clock'
         run-on: '{.at|the affected host}'
-      - repair: If it is behind, enable NTP time synchronization.
+        for: clock-wrong
+      - repair: If the local clock is behind, enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
         run-on: '{.at|the affected host}'
         warning: a large clock change can expire API sessions on that host.
-      - repair: If it is correct, wait for the start date, or fix the issuer's clock and reissue the certificate.
+        for: clock-wrong
+      - repair: >-
+          If the local clock is correct, wait for the start date, or fix the issuer's clock and reissue the
+          certificate.
+        for: not clock-wrong
 
   - id: certificate-not-verified
     summary: certificate verification failed
@@ -161,7 +167,7 @@ reasons:
     causes:
       - cause: The certificate was replaced, or its key was lost or compromised.
     steps:
-      - repair: Ask the CA's administrator why the certificate was revoked.
+      - investigate: Ask the CA's administrator why the certificate was revoked.
         warning: do not bypass the revocation check; an attacker may have the key.
       - repair: Issue the peer a new certificate with a new key.
         run-on: "{.peer|the peer's host}"
@@ -191,25 +197,27 @@ reasons:
         check: review the server's configuration.
         if: {state: tls-fails}
       - cause: The address points to a different server or a proxy.
-        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
+        check: >-
+          run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
         if: {state: tls-fails}
     steps:
       - check: List the certificate's SANs.
         command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
         for: tls-fails
-      - repair: If one of them resolves to this server, configure the client to dial that name.
-        run-on: '{.at|the affected host}'
-        for: tls-fails
       - repair: >-
-          If none does, reissue the server's certificate with the dialed name. For a controller, see
-          `zlog rules show recipe-controller-certificate`. For a router, add the name to `edge.csr.sans` and re-enroll.
+          If none of them resolves to this server, reissue the server's certificate with the dialed name. For a
+          controller, see `zlog rules show recipe-controller-certificate`. For a router, add the name to
+          `edge.csr.sans` and re-enroll.
         run-on: the server
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting
           drops the server's connections.
         for: tls-fails
-        risky: true # REVIEW
+        risky: true
+      - repair: If one of the SANs does resolve to this server, configure the client to dial that name instead.
+        run-on: '{.at|the affected host}'
+        for: tls-fails
 
   - id: own-certificate-lacks-address
     summary: configured address is not in its own certificate's SANs
@@ -223,18 +231,17 @@ reasons:
       - cause: The configured address changed after the certificate was issued.
       - cause: The address is mistyped in the configuration.
     steps:
+      - repair: If the configured address is wrong, correct it and start the process.
+        run-on: '{.at|the affected host}'
       - check: List the SANs of the certificate in `identity.server_cert`.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
         run-on: '{.at|the affected host}'
-      - repair: If the configured address is wrong, correct it and start the process.
-        run-on: '{.at|the affected host}'
       - repair: >-
-          If the address is correct, reissue the certificate to include it. For a controller, see
-          `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
+          If the address is correct and is not among them, reissue the certificate to include it. For a controller,
+          see `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
         run-on: '{.at|the affected host}'
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: certificate-wrong-purpose
     summary: certificate has an incompatible key usage or constraint
@@ -252,7 +259,7 @@ reasons:
     meaning: The certificate's key usage or CA constraints do not permit this use.
     causes:
       - cause: A client certificate is being used as a server certificate, or the reverse.
-        check: run `openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in FILE`.
+        check: run `openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in <file>`.
         if: {state: tls-fails}
       - cause: The certificate was signed by one that is not a CA.
         check: the issuer's certificate shows `CA:FALSE`.
@@ -287,7 +294,7 @@ reasons:
     meaning: Current TLS libraries reject certificates that have short keys or obsolete signatures such as SHA-1.
     causes:
       - cause: The certificate or its CA was issued with outdated settings.
-        check: read `Signature Algorithm` and `Public-Key` in `openssl x509 -noout -text -in FILE`.
+        check: read `Signature Algorithm` and `Public-Key` in `openssl x509 -noout -text -in <file>`.
         if: {state: tls-fails}
     steps:
       - check: Find the weak certificate in the chain.
@@ -325,7 +332,7 @@ reasons:
         if: {state: tls-fails}
     steps:
       - check: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
-      - check: If the peer is one of yours, find the reason in its log.
+      - investigate: If the peer is one of yours, find the reason in its log.
         command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - check: Check the issuer and dates of this node's certificate.
@@ -352,32 +359,30 @@ reasons:
         if: {not-text: [revoked]}
       - {id: revoked, if: {text: [revoked]}}
     steps:
+      - investigate: Find out who revoked the certificate and why.
+        warning: do not re-enroll until you know the reason; the device may have been stolen.
+        for: revoked
       - check: Check the expiry date of this node's certificate.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
         run-on: '{.at|the affected host}'
         for: tls-fails
-      - check: If it is still valid, check the peer's clock.
-        command: '@show-clock'
-        run-on: "{.peer|the peer's host}"
-        for: not revoked
-      - investigate: Find out who revoked the certificate and why.
-        warning: do not re-enroll until you know the reason; the device may have been stolen.
-        for: revoked
+      - repair: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {program: router}
+        risky: true
+      - repair: If the client's certificate has expired, re-enroll its identity.
+        if: {program: client}
+        risky: true
       - repair: If the controller's certificate has expired, renew it.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}
         for: not revoked
-      - repair: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
-        command: zlog rules show recipe-enrol-router
-        warning: the router is offline until the enrollment completes.
-        if: {program: router}
-        risky: true # REVIEW
-        for: any
-      - repair: If the client's certificate has expired, re-enroll its identity.
-        if: {program: client}
-        risky: true # REVIEW
-        for: any
+      - check: If this node's certificate is still valid, check the peer's clock.
+        command: '@show-clock'
+        run-on: "{.peer|the peer's host}"
+        for: not revoked
 
   - id: client-certificate-missing
     summary: client did not provide a certificate
@@ -399,10 +404,10 @@ reasons:
         if: {state: tls-fails}
     steps:
       - check: Check the remote address; scanners and health checks can be ignored.
-      - repair: If it is a load balancer or proxy, switch it to TCP mode or TLS passthrough.
+      - repair: If the remote address is a load balancer's or proxy's, switch that to TCP mode or TLS passthrough.
         run-on: that device
         warning: this change drops every connection through that device.
-      - repair: Point health checks at a dedicated health check port.
+      - prevent: Point health checks at a dedicated health check port.
 
   - id: certificate-refused-by-macos
     summary: macOS rejected the server's certificate
@@ -416,7 +421,7 @@ reasons:
       certificate is valid for more than 825 days, or is missing the SAN or the `serverAuth` usage.
     causes:
       - cause: The certificate was created manually or with an outdated tool.
-        check: run `openssl x509 -noout -text -in FILE`.
+        check: run `openssl x509 -noout -text -in <file>`.
         if: {state: tls-fails}
       - cause: The Mac does not trust the issuing CA.
         confirmed-by: [certificate is not trusted]

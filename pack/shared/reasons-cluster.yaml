@@ -12,9 +12,9 @@ reasons:
       A bbolt database can be opened by only one process at a time, and the controller timed out waiting for the lock.
     causes:
       - cause: A second controller is running, often one started manually alongside the service.
-        check: run `sudo fuser -v DATABASE`.
+        check: run `sudo fuser -v <database>`.
       - cause: A command such as `ziti controller edge init` or `ziti ops db` was run while the controller was up.
-        check: run `sudo fuser -v DATABASE`.
+        check: run `sudo fuser -v <database>`.
     steps:
       - check: Find the process that holds the database open.
         command: sudo fuser -v {.database|the database file}
@@ -38,10 +38,10 @@ reasons:
     see-also: '`config version mismatch` refers to the configuration file, not the database.'
     causes:
       - cause: The file was corrupted by a full disk, a power failure or being copied while in use.
-        check: run `ls -l DATABASE` and read the kernel log.
+        check: run `ls -l <database>` and read the kernel log.
       - cause: The configuration points to the wrong file.
         check: compare the logged path with `db` in the configuration.
-      - {id: stage, if: {text: ['.stage]', error bootstrapping raft, agent error performing]}}
+      - {id: staged-copy, if: {text: ['.stage]', error bootstrapping raft, agent error performing]}}
     steps:
       - investigate: Check the path, free disk space and kernel I/O errors.
         command: sudo ls -l {.database|the database file}; df -h {.database|the database file}; sudo dmesg | tail -50
@@ -51,26 +51,30 @@ reasons:
         run-on: the controller's host
         warning: do not delete or replace anything in the data directory yet; it may be the only copy.
         impact: stop
-        for: not stage
+        for: not staged-copy
       - repair: Back up the entire data directory.
         command: sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
         run-on: the controller's host
         warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
-        for: not stage
+        for: not staged-copy
+      - check: Check that the configured path is correct and, in a cluster, that the other members have a leader.
+        for: not staged-copy
       - repair: If the path is correct and the controller is standalone, restore the latest snapshot and start it.
         command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the directory of the database} {.database|the database file} && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
           have newer data.
-        for: not stage
-      - repair: If the file is a cluster member's ctrl-ha.db, reset that member and rejoin it.
+        for: not staged-copy
+        risky: true
+      - repair: >-
+          If the file is a cluster member's ctrl-ha.db and the others have a leader, reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: >-
           any change that exists only on that member will be lost. Do not reset it unless the remaining members have a
           leader.
-        for: [not stage, any]
-        risky: true # REVIEW
+        for: not staged-copy
+        risky: true
 
   - id: database-closed
     summary: database not open
@@ -96,7 +100,7 @@ reasons:
       - cause: >-
           TLS failed, usually because of an untrusted CA, a hostname mismatch, an expired certificate or a dropped
           connection.
-        check: run `openssl s_client -connect HOST:PORT -CAfile CA`.
+        check: run `openssl s_client -connect <host>:<port> -CAfile <ca>`.
     steps:
       - investigate: Look for a more specific error in the preceding line.
       - check: If there is none, test the handshake and read the verification result at the end of the output.
@@ -122,7 +126,7 @@ reasons:
       - check: Find the disconnected controllers.
         command: '@cluster list'
         run-on: a controller's host
-      - repair: Start them, or restore the network between them.
+      - repair: Start the controllers that are down, or restore the network between the controllers.
         command: '@start ziti-controller'
         run-on: each missing controller's host
         warning: do not run `cluster init` or remove members; either makes the outage worse.
@@ -160,7 +164,7 @@ reasons:
       - check: Find the controllers that run an older version.
         command: '@cluster list'
         run-on: a controller's host
-      - prevent: Upgrade them one at a time to the newest version in the cluster.
+      - repair: Upgrade the older controllers one at a time to the newest version in the cluster.
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
@@ -182,7 +186,7 @@ reasons:
       - check: Check each controller's version.
         command: ziti version
         run-on: each controller's host
-      - prevent: Upgrade the older controllers one at a time to match the newest.
+      - repair: Upgrade the older controllers one at a time to match the newest.
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
@@ -207,8 +211,13 @@ reasons:
     steps:
       - repair: If the controller or network was just restarted, wait a few minutes.
         warning: do not restart the controller; that triggers another reconnect storm.
-      - check: If the errors persist, check the host's load.
+        for: restarted
+      - check: Check the load on the controller's host.
         command: uptime; top -b -n 1 | head -15
+        run-on: the controller's host
+      - check: >-
+          Check the write latency of the disk that holds the controller's data. In a cluster, start with the leader.
+        command: iostat -dx 1 5
         run-on: the controller's host
       - repair: If a script or client is flooding the controller, stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
@@ -234,7 +243,7 @@ reasons:
     meaning: Another entity of this type already has the same name, external ID or username. Nothing was changed.
     causes:
       - cause: Another administrator or an earlier attempt already created the entity.
-        check: run `ziti edge list identities 'name="NAME"'`.
+        check: run `ziti edge list identities 'name="<name>"'`.
       - cause: A script tries to create the entity on every run.
         check: the same name appears repeatedly.
     steps:
@@ -273,7 +282,7 @@ reasons:
     causes:
       - cause: The request had an invalid value, or one that must be unique and is already in use.
       - cause: If the error came from a dial or bind, the identity no longer has that permission.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
     steps:
       - repair: Correct the value and retry.
 

@@ -24,7 +24,7 @@ reasons:
         check: read its listen address in `ss -ltnp`.
         if: {state: connect-fails}
       - cause: The hostname resolves to the wrong host.
-        check: run `getent hosts NAME`.
+        check: run `getent hosts <name>`.
       - cause: A firewall is rejecting the connection.
         check: the port works locally but not from other hosts.
         if: {state: connect-fails}
@@ -47,8 +47,8 @@ reasons:
         if: {except-for: [controller, router, cli]}
         for: [connect-fails, stopped]
       - repair: >-
-          If it listens on a different address or port, correct the dialing process's configuration and restart that
-          process.
+          If the target listens on a different address or port, correct the dialing process's configuration and
+          restart that process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         for: connect-fails
@@ -74,16 +74,16 @@ reasons:
       i/o timeout` is a DNS timeout; see `dns-failing`. `context deadline exceeded` is the application's own timeout.
     causes:
       - cause: A firewall or cloud security group is dropping the packets.
-        check: run `nc -vz -w 5 HOST PORT` from here and from the target's own network.
+        check: run `nc -vz -w 5 <host> <port>` from here and from the target's own network.
         if: {state: connect-fails}
       - cause: The target host is down, or its address is wrong or private.
-        check: run `ping HOST` and `ip route get IP`.
+        check: run `ping <host>` and `ip route get <ip>`.
         if: {state: connect-fails}
       - cause: The connection was silently lost to a NAT timeout, a VPN change, sleep or an overloaded peer.
         check: the peer logs nothing at that time.
         if: {text: [read, write]}
       - cause: An MTU problem is dropping large packets.
-        check: small requests work but TLS handshakes hang; test with `ping -M do -s 1472 HOST`.
+        check: small requests work but TLS handshakes hang; test with `ping -M do -s 1472 <host>`.
     steps:
       - check: Test the connection to the port.
         command: '@test-port {.host} {.port}'
@@ -93,12 +93,12 @@ reasons:
         command: '@show-ports'
         run-on: "{.peer|the peer's host}"
         for: connect-fails
-      - repair: >-
-          If it is listening, open the port in the firewalls and security groups on the path. Otherwise, start the
-          process or correct the address.
+      - repair: If the target is listening, open the port in the firewalls and security groups on the path.
         warning: open only this port, and only to the addresses that need it.
+        for: [connect-fails, not loopback]
+        risky: true
+      - repair: If the target is not listening, start it or correct the address.
         for: connect-fails
-        risky: true # REVIEW
 
   - id: deadline-exceeded
     summary: context deadline exceeded
@@ -118,7 +118,7 @@ reasons:
       - cause: The peer is slow or overloaded.
         check: review its load and its log at that time.
       - cause: Packets are being dropped on the path.
-        check: run `nc -vz -w 5 HOST PORT`.
+        check: run `nc -vz -w 5 <host> <port>`.
         if: {state: connect-fails}
       - cause: A controller is waiting for the cluster to elect a leader.
         check: run `ziti agent cluster list` on a controller.
@@ -146,9 +146,9 @@ reasons:
       - cause: The server is overloaded, for example by many clients reconnecting at once.
         check: review its load at that time.
       - cause: An MTU problem, common with VPNs and PPPoE, is dropping large packets.
-        check: run `ping -M do -s 1472 HOST`.
+        check: run `ping -M do -s 1472 <host>`.
       - cause: The port belongs to a process that expects a different protocol.
-        check: run `openssl s_client -connect HOST:PORT`.
+        check: run `openssl s_client -connect <host>:<port>`.
     steps:
       - check: Check the server's load, and if it is high, wait for clients to finish reconnecting.
         command: uptime; top -b -n 1 | head -15
@@ -183,7 +183,7 @@ reasons:
       - cause: A related concurrent operation failed first.
         check: find the first error in the same second.
     steps:
-      - check: Find the root cause in the first of the preceding errors.
+      - investigate: Find the root cause in the first of the preceding errors.
 
   - id: no-hello
     summary: connected, but no response to the hello message
@@ -214,7 +214,7 @@ reasons:
       - cause: The router exited or restarted, or a device on the path dropped the connection.
         check: read the router's log at that time.
     steps:
-      - check: Check whether the router exited or restarted at that time.
+      - investigate: Check whether the router exited or restarted at that time.
         command: '@status ziti-router'
         run-on: "{.peer|the router's host}"
 
@@ -234,14 +234,14 @@ reasons:
       - cause: A firewall, load balancer or NAT device dropped an idle or disallowed connection.
         check: connections always drop after the same interval, such as 60, 350 or 3600 seconds.
       - cause: If the reset comes immediately after connecting, a network filter is blocking the protocol or hostname.
-        check: run `openssl s_client -connect HOST:PORT` from another network.
+        check: run `openssl s_client -connect <host>:<port>` from another network.
     steps:
       - investigate: Check whether the peer process exited or restarted at that time.
         command: '@status {.peer-unit|the systemd unit, such as ziti-router}; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - prevent: >-
-          If it kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and NAT
-          devices on the path.
+          If the peer kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and
+          NAT devices on the path.
 
   - id: aborted-here
     summary: connection aborted by the local host
@@ -264,9 +264,13 @@ reasons:
     steps:
       - repair: Wait a minute for the connection to recover.
         for: just-began
-      - repair: If it does not, add an antivirus or firewall exception for this executable.
+      - check: >-
+          If the error persists, check whether the log of the antivirus or firewall software shows that it blocked
+          this executable.
+      - repair: If it did, add an exception for this executable.
         run-on: '{.at|the affected host}'
         warning: do not disable the protection; exempt only this executable.
+        risky: true
 
   - id: broken-pipe
     summary: broken pipe
@@ -313,7 +317,7 @@ reasons:
       - cause: A load balancer or health check is probing the port.
         check: the same remote address appears at regular intervals.
       - cause: If the message names a file, that file is truncated.
-        check: run `ls -l FILE`.
+        check: run `ls -l <file>`.
         if: {not-text: [tcp, tls, http, https]}
     steps:
       - investigate: Read the peer's log, which is the only one that records the reason.
@@ -377,10 +381,10 @@ reasons:
     meaning: The DNS server reported that the name does not exist or has no record of the requested type.
     causes:
       - cause: The hostname is mistyped, or its DNS record was deleted.
-        check: run `getent hosts NAME` and `nslookup NAME`.
+        check: run `getent hosts <name>` and `nslookup <name>`.
         if: {state: dns-fails}
       - cause: The name is internal, and this host is outside the network or off the VPN.
-        check: run `nslookup NAME INTERNAL_SERVER`.
+        check: run `nslookup <name> <internal-server>`.
         if: {state: dns-fails}
       - cause: The name belongs to an OpenZiti service, and the local tunneler is stopped or does not intercept it.
         check: review the tunneler's status on this host.
@@ -389,7 +393,7 @@ reasons:
         check: the name resolves later, or on another network.
         if: {state: dns-fails}
       - cause: The name belongs to a container and resolves only inside its Docker network.
-        check: run `docker network inspect NETWORK`.
+        check: run `docker network inspect <network>`.
         if: {only-for: [docker, kubernetes], state: dns-fails}
     steps:
       - check: Check the hostname's spelling and look it up.
@@ -433,7 +437,7 @@ reasons:
         check: the errors stop within seconds.
         if: {state: dns-fails}
       - cause: The DNS server is down or unreachable.
-        check: run `nslookup NAME SERVER` with a server from /etc/resolv.conf.
+        check: run `nslookup <name> <server>` with a server from /etc/resolv.conf.
         if: {state: dns-fails}
       - cause: A tunneler is acting as the DNS server and has no upstream.
         check: run `resolvectl status`.
@@ -443,11 +447,11 @@ reasons:
         command: '@show-resolvers; @resolve {.name}'
         run-on: '{.at|the affected host}'
         for: dns-fails
-      - repair: If it does not respond, fix it or configure a working server.
+      - repair: If the DNS server does not respond, fix it or configure a working one.
         warning: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
         for: dns-fails
-      - repair: >-
-          If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
+      - prevent: >-
+          If lookups fail only at boot, add `After=network-online.target` and `Wants=network-online.target` under
           `[Unit]`.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
@@ -467,7 +471,7 @@ reasons:
     meaning: The local host or a gateway on the path reported that the target is unreachable.
     causes:
       - cause: The target host is down, or its address is not in use on that network.
-        check: run `ping HOST` and `ip neigh`.
+        check: run `ping <host>` and `ip neigh`.
         if: {state: connect-fails}
       - cause: A firewall such as firewalld is rejecting the connection.
         check: ping works but the port does not; run `firewall-cmd --list-all` on the target.
@@ -479,11 +483,15 @@ reasons:
         for: connect-fails
       - repair: If it does not respond, start the host or correct the address.
         for: connect-fails
-      - check: If it responds, review its firewall rules and open the port.
+      - check: If the target responds, check whether its firewall rejects the port.
         command: sudo firewall-cmd --list-all
+        run-on: "{.peer|the peer's host}"
+        for: connect-fails
+      - repair: If the firewall rejects it, open the port.
         run-on: "{.peer|the peer's host}"
         warning: open only this port, and only to the addresses that need it.
         for: connect-fails
+        risky: true
 
   - id: network-unreachable
     summary: network is unreachable
@@ -501,7 +509,7 @@ reasons:
     meaning: The local routing table had no route to the target address.
     causes:
       - cause: The network is not up yet, or the cable, Wi-Fi or VPN is disconnected.
-        check: run `ip route get IP`.
+        check: run `ip route get <ip>`.
         if: {state: connect-fails}
       - cause: The target is an IPv6 address, and this host has no IPv6 connectivity.
         check: run `ip -6 route`.
@@ -607,5 +615,9 @@ reasons:
         run-on: '{.at|the affected host}'
       - repair: If it is reserved, choose a port outside those ranges, and update the advertised address.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
-      - repair: If it is not reserved, add an antivirus or firewall exception for this executable.
+      - check: >-
+          If the port is not reserved, check whether the log of the antivirus or firewall software shows that it
+          blocked this executable.
+      - repair: If it did, add an exception for this executable.
         warning: do not disable the protection; exempt only this executable.
+        risky: true

@@ -64,11 +64,11 @@ reasons:
       - unsupported protocol scheme
     meaning: The address could not be parsed, so no connection was attempted.
     causes:
-      - cause: The address does not have the form `tls:HOST:PORT`.
+      - cause: The address does not have the form `tls:<host>:<port>`.
         confirmed-by: [not parsed]
       - cause: The port is missing.
         confirmed-by: [missing port in address]
-      - cause: A `HOST:PORT` value has a prefix such as `tls:`, or an IPv6 address is missing its brackets.
+      - cause: A `<host>:<port>` value has a prefix such as `tls:`, or an IPv6 address is missing its brackets.
         confirmed-by: [too many colons in address]
       - cause: The port is not a number from 1 to 65535.
         if: {text: [unknown port, invalid port]}
@@ -80,17 +80,17 @@ reasons:
     steps:
       - repair: >-
           Once the cluster has a leader, remove the member with this address if it is still listed, and add it as
-          `tls:HOST:PORT`.
+          `tls:<host>:<port>`.
         for: raft-peer
-      - repair: Write the URL with its scheme, as `http://HOST:PORT` or `https://HOST:PORT`.
+      - repair: Write the URL with its scheme, as `http://<host>:<port>` or `https://<host>:<port>`.
         for: unsupported-protocol-scheme
       - check: Find the address in the configuration.
         command: grep -nF "{.address}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
         for: not unsupported-protocol-scheme or raft-peer
       - repair: >-
-          Use `tls:HOST:PORT` for control channels and links, `https://HOST:PORT` for a URL, and `HOST:PORT` for an
-          advertised API or edge address. Then start the process.
+          Use `tls:<host>:<port>` for control channels and links, `https://<host>:<port>` for a URL, and
+          `<host>:<port>` for an advertised API or edge address. Then start the process.
         run-on: '{.at|the affected host}'
         for: not unsupported-protocol-scheme or raft-peer
 
@@ -131,12 +131,12 @@ reasons:
         confirmed-by: [403]
       - cause: An obsolete proxy setting is still in effect.
         check: >-
-          run `env | grep -i proxy` and `systemctl show SERVICE -p Environment`, and look for `proxy` in the
+          run `env | grep -i proxy` and `systemctl show <unit> -p Environment`, and look for `proxy` in the
           configuration.
-      - {id: 407-2, if: {text: ['407', Proxy Authentication Required]}}
+      - {id: needs-credentials, if: {text: ['407', Proxy Authentication Required]}}
     steps:
       - repair: Add the proxy's username and password to the proxy setting.
-        for: 407-2
+        for: needs-credentials
       - check: Find where the proxy is configured.
         command: env | grep -i proxy; systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
         run-on: '{.at|the affected host}'
@@ -144,7 +144,7 @@ reasons:
       - repair: If it is not required, remove the setting and restart the process.
         run-on: '{.at|the affected host}'
         warning: >-
-          restarting drops the process's connections. Confirm first with `nc -vz HOST PORT` that the target is
+          restarting drops the process's connections. Confirm first with `nc -vz <host> <port>` that the target is
           reachable without the proxy.
 
   - id: gateway-error
@@ -159,14 +159,14 @@ reasons:
     meaning: A proxy or load balancer returned an error because the server behind it did not respond.
     causes:
       - cause: The server is down or restarting.
-        check: run `systemctl status SERVICE` on the server.
+        check: run `systemctl status <unit>` on the server.
       - cause: The proxy forwards to the wrong address or port.
         check: review the proxy's configuration and log.
     steps:
       - check: Check that the server is running, and start it if it is not.
         command: '@status {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: the server behind the proxy
-      - repair: If it is running, correct the backend address and port in the proxy's configuration.
+      - repair: If the server is running, correct the backend address and port in the proxy's configuration.
         run-on: the proxy
 
   - id: server-unavailable
@@ -188,7 +188,7 @@ reasons:
         command: '@cluster list'
         run-on: a controller's host
         if: {only-for: [controller, router, cli]}
-      - check: If there is a leader, check the controller's load and its log at that time.
+      - investigate: Check the controller's load and its log at that time.
         command: 'uptime; @log-since ziti-controller "{.time}"'
         run-on: the controller's host
         if: {only-for: [controller, router, cli]}
@@ -233,7 +233,7 @@ reasons:
       - cause: The validating host's clock is behind, or the issuer's is ahead.
         check: compare `timedatectl` on both.
     steps:
-      - check: Check both clocks and enable NTP time synchronization.
+      - repair: Check both clocks and enable NTP time synchronization.
         command: '@show-clock; sudo timedatectl set-ntp true'
         run-on: both hosts
         warning: a large clock change can expire API sessions on that host.
@@ -275,7 +275,7 @@ reasons:
     meaning: The JWT was not signed by the key or certificate used to verify it.
     causes:
       - cause: The URL in an enrollment token points to a different server or a TLS-terminating proxy.
-        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -issuer`.
+        check: run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -subject -issuer`.
       - cause: The signer's key or certificate changed after the token was issued.
         check: a new token works.
       - cause: The token comes from a different network or an earlier installation.
@@ -341,10 +341,10 @@ reasons:
         check: run `curl -i` on the same URL.
         if: {text: ["'<'"]}
       - cause: The file or response is empty or truncated, for example because the disk filled up.
-        check: run `ls -l FILE`.
+        check: run `ls -l <file>`.
         if: {text: [unexpected end]}
       - cause: A manual edit introduced a syntax error, such as a stray comma or quote.
-        check: run `jq . FILE`.
+        check: run `jq . <file>`.
     steps:
       - check: If the message names a URL, inspect its response.
         command: '@curl -ki {.url|the URL}'
@@ -372,7 +372,7 @@ reasons:
       - cause: 'A value containing `: `, `#`, `@` or `%` is not quoted.'
         check: inspect the reported line.
       - cause: A template placeholder was not expanded.
-        check: run `grep -nF -e '{{' -e '${' FILE`.
+        check: run `grep -nF -e '{{' -e '${' <file>`.
     steps:
       - check: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
         command: grep -nP '\t|\{\{|\$\{' {.file|the configuration file}

@@ -13,10 +13,10 @@ reasons:
     see-also: On Linux, this error on `connect` or a UDP `write` comes from a local firewall rule.
     causes:
       - cause: Another user owns the file or a parent directory, often because a command was run as root.
-        check: run `namei -l PATH` and `systemctl show SERVICE -p User`.
+        check: run `namei -l <path>` and `systemctl show <unit> -p User`.
         if: {text: [open, mkdir], only-for: [linux, macos]}
       - cause: The process lacks the capability to bind a port below 1024.
-        check: run `systemctl show SERVICE -p AmbientCapabilities`.
+        check: run `systemctl show <unit> -p AmbientCapabilities`.
         if: {text: [listen], only-for: [linux]}
       - cause: Configuring a tun device, routes or DNS requires administrator privileges.
         check: >-
@@ -28,8 +28,8 @@ reasons:
         if: {only-for: [linux]}
       - {id: listen-tcp, if: {text: [listen tcp, listen udp]}}
       - {id: access-denied, if: {text: [Access is denied]}}
-      - {id: listen-tcp-2, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}}
-      - {id: listen, if: {text: [listen, bind]}}
+      - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}}
+      - {id: listen, if: {text: [listen, bind], not-text: [listen unix]}}
     steps:
       - check: Compare the ownership of the path with the service's user and capabilities.
         command: sudo namei -l {.path}; systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
@@ -45,7 +45,7 @@ reasons:
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
         if: {only-for: [linux, macos]}
-        for: not listen-tcp-2
+        for: not not-a-file
       - repair: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
@@ -54,7 +54,7 @@ reasons:
         warning: restarting drops all connections through this process.
         if: {only-for: [linux]}
         for: listen
-        risky: true # REVIEW
+        risky: true
 
   - id: no-such-file
     summary: no such file or directory
@@ -68,11 +68,11 @@ reasons:
     see-also: With `dial unix PATH`, the missing file is a socket whose process is not running.
     causes:
       - cause: The path is relative, and the service runs in a different working directory.
-        check: run `systemctl show SERVICE -p WorkingDirectory`.
+        check: run `systemctl show <unit> -p WorkingDirectory`.
       - cause: The file was never created because enrollment or bootstrap did not finish.
-        check: run `ls -l DIR`.
+        check: run `ls -l <dir>`.
       - cause: In a container, the volume is not mounted at that path.
-        check: run `docker inspect CONTAINER`.
+        check: run `docker inspect <container>`.
         if: {only-for: [docker, kubernetes]}
     steps:
       - check: List the directory, and check the service's working directory.
@@ -96,7 +96,7 @@ reasons:
       regular file.
     causes:
       - cause: Docker created an empty directory because the bind-mounted file did not exist on the host.
-        check: run `ls -ld PATH` on the Docker host.
+        check: run `ls -ld <path>` on the Docker host.
         if: {only-for: [docker, kubernetes]}
       - cause: The setting names a directory instead of a file inside it.
     steps:
@@ -146,9 +146,9 @@ reasons:
     meaning: A required helper command is not installed or is not on the service's PATH.
     causes:
       - cause: The command is not installed.
-        check: run `command -v NAME`.
+        check: run `command -v <name>`.
       - cause: The service's PATH is shorter than your shell's.
-        check: run `systemctl show SERVICE -p Environment`.
+        check: run `systemctl show <unit> -p Environment`.
     steps:
       - check: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
@@ -168,7 +168,7 @@ reasons:
     meaning: Another process has the file or device open or locked.
     causes:
       - cause: A second instance is running.
-        check: run `fuser -v PATH`, or `tasklist` on Windows.
+        check: run `fuser -v <path>`, or `tasklist` on Windows.
       - cause: Backup or antivirus software has locked the file.
         check: the error clears without intervention.
       - cause: An executable was being overwritten while it was running. Stop it before replacing it.
@@ -196,33 +196,35 @@ reasons:
     see-also: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
     causes:
       - cause: Logs, event files or database snapshots have filled the disk.
-        check: run `df -h PATH` and `du -xsh DIR/* | sort -h`.
+        check: run `df -h <path>` and `du -xsh <dir>/* | sort -h`.
         if: {only-for: [controller]}
       - cause: Logs or other files have filled the disk.
-        check: run `df -h PATH` and `du -xsh DIR/* | sort -h`.
+        check: run `df -h <path>` and `du -xsh <dir>/* | sort -h`.
         if: {except-for: [controller]}
       - cause: The file system has run out of inodes.
-        check: run `df -i PATH`.
+        check: run `df -i <path>`.
         if: {only-for: [linux]}
     steps:
       - check: Find the full file system and its largest directories.
         command: df -h {.path}; df -i {.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
         run-on: '{.at|the affected host}'
-      - repair: Free space by trimming old logs and moving old database snapshots to another host.
+      - repair: If logs or database snapshots fill the disk, trim old logs and move old snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
         run-on: '{.at|the affected host}'
         warning: >-
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
         if: {only-for: [controller]}
-        risky: true # REVIEW
-      - repair: Free space by deleting old logs and other files that you no longer need.
+        risky: true
+      - repair: If logs or other files that you no longer need fill the disk, delete them.
         run-on: '{.at|the affected host}'
         warning: never delete an identity file or a private key.
         if: {except-for: [controller]}
+        risky: true
       - investigate: Check that the process has recovered and that the files it was writing are intact.
         command: '@status {.unit|the systemd unit, such as ziti-router}; @log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: '{.at|the affected host}'
+      - prevent: Rotate the logs, and alert on low disk space.
 
   - id: read-only
     summary: read-only file system
@@ -234,7 +236,7 @@ reasons:
     meaning: The path is on a volume that cannot be written to.
     causes:
       - cause: A container mount or systemd sandbox makes the path read-only.
-        check: run `findmnt -T PATH` and `systemctl show SERVICE -p ProtectSystem -p ReadWritePaths`.
+        check: run `findmnt -T <path>` and `systemctl show <unit> -p ProtectSystem -p ReadWritePaths`.
         if: {only-for: [linux]}
       - cause: The kernel remounted the volume read-only after disk errors.
         check: run `dmesg | grep -i "remount\|i/o error"`.
@@ -270,9 +272,9 @@ reasons:
     see-also: '`i/o timeout` is a network error; see `timed-out`.'
     causes:
       - cause: A physical or virtual disk is failing.
-        check: run `dmesg` and `smartctl -a DEVICE`.
+        check: run `dmesg` and `smartctl -a <device>`.
       - cause: A network file system was disconnected or remounted.
-        check: run `findmnt -T PATH`.
+        check: run `findmnt -T <path>`.
     steps:
       - investigate: Check the system log for disk errors.
         command: sudo dmesg | tail -50; findmnt -T {.path}
@@ -281,14 +283,15 @@ reasons:
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
-          stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
+          in a cluster, confirm first that the remaining voters have quorum. Stopping drops the controller's
+          connections.
         if: {only-for: [controller]}
       - repair: Stop the process.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: stopping drops its connections.
         if: {except-for: [controller]}
-      - repair: Copy its data to a healthy disk.
+      - repair: Copy the process's data to a healthy disk.
         command: sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: do not repair the file system before making this copy; a repair can delete corrupt files.
@@ -309,9 +312,9 @@ reasons:
     see-also: '`in system` and `file table overflow` refer to the host-wide limit; see `sysctl fs.file-nr`.'
     causes:
       - cause: The limit is too low for the number of clients.
-        check: compare `grep "open files" /proc/PID/limits` with `ls /proc/PID/fd | wc -l`.
+        check: compare `grep "open files" /proc/<pid>/limits` with `ls /proc/<pid>/fd | wc -l`.
       - cause: Connections are leaking, so the count only grows.
-        check: run `ss -tnp | grep PID`.
+        check: run `ss -tnp | grep <pid>`.
       - cause: If the error is about file watches, `fs.inotify.max_user_instances` is too low.
         check: run `sysctl fs.inotify`.
         if: {only-for: [linux]}
@@ -320,11 +323,12 @@ reasons:
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - repair: Restart the process to apply it.
+      - repair: Restart the process, which frees its descriptors and applies any new limit.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
-      - check: Count the descriptors over the next hours. If the number only grows, connections are leaking.
+      - investigate: >-
+          Count the process's descriptors over the next hours. If the number only grows, connections are leaking.
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: '{.at|the affected host}'
 
@@ -337,7 +341,7 @@ reasons:
       - could not enable file watching%sno space left on device
     meaning: The kernel limits the inotify instances and watches of each user.
     steps:
-      - check: Check the inotify limits, and raise them with `sysctl -w`.
+      - prevent: Check the inotify limits, and raise them with `sysctl -w`.
         command: sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
@@ -365,14 +369,14 @@ reasons:
         check: run `netstat -ano | find /c "TCP"`.
         if: {text: [connectex], only-for: [windows]}
       - cause: The user or container has reached its process limit.
-        check: run `systemctl show SERVICE -p TasksMax -p TasksCurrent`.
+        check: run `systemctl show <unit> -p TasksMax -p TasksCurrent`.
         if: {text: [fork/exec … resource temporarily unavailable], only-for: [linux]}
     steps:
       - investigate: Check free memory, the largest processes and any OOM kills.
         command: free -m; ps aux --sort=-rss | head; sudo journalctl -k | grep -i oom
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - repair: Add memory, raise the memory limit, or stop unneeded processes.
+      - prevent: Add memory, raise the memory limit, or stop unneeded processes.
         warning: stopping a process disconnects its users. Do not stop a process just because it is large.
 
   - id: message-too-long
@@ -384,7 +388,7 @@ reasons:
     meaning: A datagram exceeded the maximum size and was dropped. The connection is still open.
     causes:
       - cause: A VPN has reduced the path MTU.
-        check: run `ping -M do -s 1472 HOST`.
+        check: run `ping -M do -s 1472 <host>`.
       - cause: An application is sending oversized datagrams.
         check: only one service is affected.
     steps:

@@ -17,7 +17,8 @@ reasons:
     meaning: The certificate's public key belongs to a different private key.
     causes:
       - cause: Only one of the two files was renewed or restored.
-        check: '`openssl x509 -noout -pubkey -in CERT` and `openssl pkey -pubout -in KEY` should print the same key.'
+        check: >-
+          `openssl x509 -noout -pubkey -in <cert>` and `openssl pkey -pubout -in <key>` should print the same key.
       - cause: The chain file starts with a different certificate, such as the CA.
         check: the leaf certificate must come first.
     steps:
@@ -47,7 +48,7 @@ reasons:
       - cause: The URL uses `http://` instead of `https://`, or the reverse.
         check: review the configured URL.
       - cause: The port is wrong.
-        check: run `openssl s_client -connect HOST:PORT`.
+        check: run `openssl s_client -connect <host>:<port>`.
       - cause: A scanner, health check or proxy is sending plaintext.
         check: look at the remote address.
     steps:
@@ -74,7 +75,7 @@ reasons:
     meaning: The client and server could not agree on TLS parameters.
     causes:
       - cause: An old client or operating system does not support TLS 1.2.
-        check: run `openssl s_client -connect HOST:PORT -tls1_2`.
+        check: run `openssl s_client -connect <host>:<port> -tls1_2`.
         if: {state: tls-fails}
       - cause: The range set by `minTLSVersion` and `maxTLSVersion` is too narrow.
         check: review the `web` section of the configuration.
@@ -90,7 +91,7 @@ reasons:
         command: openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null; openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
         run-on: the client
         for: tls-fails
-      - prevent: Upgrade the older client or server.
+      - repair: Upgrade the older client or server.
       - repair: >-
           If the server is too restrictive, set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
         run-on: the server
@@ -112,7 +113,7 @@ reasons:
         check: the peer logs `not handler for requested protocols`.
         if: {state: tls-fails}
       - cause: A shared web server or proxy has no certificate for the requested hostname (SNI).
-        check: run `openssl s_client -connect HOST:PORT -servername HOST`.
+        check: run `openssl s_client -connect <host>:<port> -servername <host>`.
         confirmed-by: [unrecognized name]
         if: {state: tls-fails}
       - cause: The peer cannot use its own certificate or key.
@@ -145,7 +146,7 @@ reasons:
       - cause: A browser, scanner, health check or `openssl s_client` without `-alpn` connected.
         check: the remote address is unfamiliar, or the logged protocol list is empty.
       - cause: A proxy or load balancer does not pass ALPN through.
-        check: run `openssl s_client -alpn ziti-ctrl -connect HOST:PORT` both directly and through it.
+        check: run `openssl s_client -alpn ziti-ctrl -connect <host>:<port>` both directly and through it.
         if: {state: tls-fails}
     steps:
       - check: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
@@ -200,7 +201,7 @@ reasons:
     see-also: A key file with no PEM block causes a nil pointer panic in `certtools.LoadPrivateKey`.
     causes:
       - cause: The key is password-protected, or the file contains no key.
-        check: '`head -1 KEY` must not show `ENCRYPTED`.'
+        check: '`head -1 <key>` must not show `ENCRYPTED`.'
       - cause: The certificate and key paths are swapped.
         check: run `head -1` on both files.
       - id: location-scheme-not
@@ -266,7 +267,7 @@ reasons:
       - check: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
         run-on: '{.at|the affected host}'
-      - repair: Reduce the load on the saturated host or network.
+      - prevent: Reduce the load on any saturated host or network.
         warning: do not restart the peer just for this; all of its clients would reconnect at once.
 
   - id: tls-failed-in-c-client
@@ -278,7 +279,7 @@ reasons:
     meaning: The C SDK reports every failed handshake as `software caused connection abort`.
     causes:
       - cause: The server's certificate is untrusted or has expired.
-        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+        check: run `openssl s_client -connect <host>:<port> -showcerts`.
         if: {state: tls-fails}
       - cause: A proxy or antivirus product is intercepting TLS.
         check: look at the certificate's issuer.
@@ -292,8 +293,8 @@ reasons:
         run-on: the client
         for: tls-fails
       - repair: >-
-          If it has expired, renew it. If a proxy or antivirus product issued it, exempt the address from TLS
-          inspection.
+          If the certificate has expired, renew it. If a proxy or antivirus product issued it, exempt the address from
+          TLS inspection.
         for: tls-fails
 
   - id: connect-timed-out-in-c-client
@@ -308,7 +309,7 @@ reasons:
     meaning: The C SDK canceled the connection attempt when its timeout expired.
     causes:
       - cause: A firewall is dropping the packets, or the address is unreachable from the client.
-        check: run `nc -vz HOST PORT`.
+        check: run `nc -vz <host> <port>`.
         if: {state: connect-fails}
       - cause: The peer is overloaded, or the network is very slow.
     steps:
@@ -316,7 +317,10 @@ reasons:
         command: '@test-port {.host} {.port}'
         run-on: the client
         for: connect-fails
-      - repair: If they are not, open the port in the firewalls on the path or correct the peer's advertised address.
+      - repair: If the address is correct but unreachable, open the port in the firewalls on the path.
+        warning: open only this port, and only to the addresses that need it.
+        for: [connect-fails, not loopback]
+        risky: true
+      - repair: If the address is wrong, correct the peer's advertised address.
         warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.
         for: connect-fails
-        risky: true # REVIEW

@@ -19,14 +19,14 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
-      - repair: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it. Later versions wait a minute.
+      - prevent: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it. Later versions wait a minute.
         versions: '<1.3.0' # of the tunneler that it bundles
         run-on: the client
-      - repair: >-
+      - prevent: >-
           If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's
           settings.json. Real hangs then take longer to detect.
         run-on: the client
-      - repair: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
+      - investigate: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
         run-on: the client
     see-also: '`appears blocked and has been for N times` precedes this message.'
 
@@ -51,13 +51,13 @@ signatures:
       - cause: A user or another process killed the tunneler.
         check: run `Get-Service ziti`.
     steps:
-      - check: Check whether the service is running.
-        command: Get-Service ziti
-        run-on: the client (PowerShell)
-      - repair: If it is stopped, start it.
+      - restore: If the `ziti` service is stopped, start it.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
-      - prevent: If it exits again, upgrade Ziti Desktop Edge and report the crash.
+      - prevent: If the tunneler exits again, upgrade Ziti Desktop Edge and report the crash.
+      - confirm: Confirm that the service is running.
+        command: Get-Service ziti
+        run-on: the client (PowerShell)
     see-also: After a restart, the tunneler logs `service begins`.
 
   - id: windows-aliveness-check-missed
@@ -151,18 +151,18 @@ signatures:
     causes:
       - cause: The console is not running as administrator.
         if: {text: ['failed (5)']}
-      - cause: The service already exists.
+      - id: exists
+        cause: The service already exists.
         if: {text: [1073]}
-      - cause: The service is marked for deletion; close any open Services windows.
+      - id: being-deleted
+        cause: The service is marked for deletion; close any open Services windows.
         if: {text: [1072]}
-      - {id: 1073-2, if: {text: ['1073']}}
-      - {id: 1072-2, if: {text: ['1072']}}
     steps:
       - repair: Uninstall the existing service first, or keep using it.
         warning: the service may belong to Desktop Edge, and uninstalling it drops its connections.
-        for: 1073-2
+        for: exists
       - repair: Close all Services windows, and run the command again.
-        for: 1072-2
+        for: being-deleted
       - repair: Run the command again from an administrator console.
         run-on: the client
 
@@ -248,7 +248,7 @@ signatures:
       - cause: The installer is waiting for input or for another installation.
         check: run `Get-Process msiexec`.
     steps:
-      - check: Find the reason in the monitor service's log.
+      - investigate: Find the reason in the monitor service's log.
         command: Get-Content 'C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\ZitiMonitorService\ZitiUpdateService.log' -Tail 60
         run-on: the client (PowerShell)
       - repair: If the tunneler is stopped, start it, and reopen the UI from the Start menu.
@@ -291,6 +291,7 @@ signatures:
       - repair: >-
           If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
         run-on: the client
+        risky: true
 
   - id: windows-monitor-away
     title: Ziti Desktop Edge monitor service is offline
@@ -304,12 +305,12 @@ signatures:
       - {start: 3m}
     meaning: A running tunneler is unaffected, but the UI cannot start or stop it, and it is not monitored or updated.
     steps:
-      - check: Check whether the monitor service is running.
-        command: Get-Service ziti-monitor
-        run-on: the client (PowerShell)
-      - repair: If it is stopped, start it.
+      - restore: If the monitor service is stopped, start it.
         command: Start-Service ziti-monitor
         run-on: the client (PowerShell as administrator)
+      - confirm: Confirm that the monitor service is running.
+        command: Get-Service ziti-monitor
+        run-on: the client (PowerShell)
 
   - id: windows-identity-not-added
     title: Ziti Desktop Edge failed to enroll an identity
@@ -362,10 +363,13 @@ signatures:
         for: tls-trust-issue
       - repair: Correct the URL, or fix DNS for its hostname.
         for: bunk-url
-      - repair: Correct the port, start the controller or open the port in the firewall.
+      - check: Check that the port in the URL is correct, and that the controller is running and listening on it.
         for: could-not-connect
-        risky: true # REVIEW
-      - repair: Open the URL in a browser on the same host to see the DNS or certificate error.
+      - repair: If the controller is listening on that port, open the port in the firewalls on the path.
+        warning: open only that port, and only to the networks that need it.
+        for: could-not-connect
+        risky: true
+      - check: Open the URL in a browser on the same host to see the DNS or certificate error.
         run-on: the client
       - repair: If the certificate is not trusted, enroll with a JWT instead.
         run-on: the client

@@ -25,11 +25,12 @@ signatures:
       - repair: Retry with the account token from the zrok web console, not a share token.
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
-      - repair: If the account is at its environment limit, delete unused environments.
+      - check: If the token is correct, check whether the account has reached its environment limit.
+        run-on: in the console
+      - repair: If it has, delete unused environments.
         run-on: in the console
         warning: deleting an environment removes all of its shares.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: zrok-enable-failed
     title: zrok enable failed
@@ -42,7 +43,7 @@ signatures:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
     meaning: No environment was created, and nothing was changed locally.
     steps:
-      - check: Check which API endpoint zrok is using, and correct it with `zrok2 config set apiEndpoint URL`.
+      - check: Check which API endpoint zrok is using, and correct it with `zrok2 config set apiEndpoint <url>`.
         command: zrok2 status
         run-on: the zrok host
 
@@ -68,6 +69,7 @@ signatures:
         command: zrok2 disable && zrok2 enable {.token|the account token}
         run-on: the zrok host
         warning: this deletes all of the environment's shares and accesses. Have the account token ready first.
+        risky: true
 
   - id: zrok-client-not-accepted
     title: zrok client version check failed
@@ -260,7 +262,7 @@ signatures:
       - check: Check whether this user has a zrok environment directory.
         command: ls -d ~/.zrok2 ~/.zrok
         run-on: the zrok host, as the user who runs zrok
-      - repair: Enable zrok as that user, with the account token from the web console (`zrok enable TOKEN` in 1.x).
+      - repair: Enable zrok as that user, with the account token from the web console (`zrok enable <token>` in 1.x).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
 
@@ -286,11 +288,11 @@ signatures:
     capture: [error]
     meaning: The zrok controller is reachable, but refused the request. The command exited.
     causes:
-      - id: 422-2
+      - id: instance-older
         cause: The instance is older than this client and does not support an option, such as the backend mode.
         check: run `zrok2 version`.
         if: {text: ['[422]', 422 unprocessable]}
-      - id: 401-2
+      - id: unauthorized
         cause: >-
           The environment was deleted in the web console, the account token is wrong or an account limit was reached.
         check: run `zrok2 overview`.
@@ -299,7 +301,7 @@ signatures:
         cause: The share is closed, and this account has no access grant.
         check: ask the share's owner.
         if: {text: [accessUnauthorized]}
-      - id: 409-2
+      - id: name-conflict
         cause: The name is taken or invalid or, in 2.x, the name or its namespace does not exist.
         if: {text: ['[409]', Conflict]}
       - id: access-not-found
@@ -313,33 +315,35 @@ signatures:
       - check: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
         command: zrok2 version
         run-on: the zrok host
-        for: 422-2
+        for: instance-older
       - repair: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
         command: zrok2 modify share {.share|the share token} --add-access-grant {.your-email|your email address}
         run-on: the share owner's host
         for: access-unauthorized
+        risky: true
       - repair: If the name is taken or invalid, choose another. If it does not exist, run `zrok2 create name` first.
-        for: 409-2
+        for: name-conflict
       - check: Confirm the share token with the share's owner, and that the share is still running.
         for: access-not-found
+      - repair: If the account token was regenerated, run `zrok2 rebase accountToken <token>`.
+        for: unauthorized
       - check: >-
           Check that this environment is still listed (use `zrok` in 1.x). If a limit is reached, delete unused shares.
         command: zrok2 overview
         run-on: the zrok host
-        for: 401-2
-      - repair: If the account token was regenerated, run `zrok2 rebase accountToken TOKEN`.
-        for: 401-2
+        for: unauthorized
       - repair: If the environment is not listed, enable it again.
         command: zrok2 disable && zrok2 enable {.token|the account token}
         run-on: the zrok host
         warning: >-
           this deletes all of the environment's shares and accesses, on the server too. Have the account token ready
           first.
-        for: 401-2
+        for: unauthorized
+        risky: true
       - check: Check the API endpoint, the environment and its shares (use `zrok` in 1.x).
         command: zrok2 status; zrok2 overview
         run-on: the zrok host
-        for: not 401-2
+        for: not unauthorized
 
   - id: zrok-name-in-use
     title: zrok name is in use by another share
@@ -370,7 +374,7 @@ signatures:
         command: zrok2 delete share {share|the share token}
         run-on: the zrok host
         warning: if the share is running, its visitors lose access.
-        risky: true # REVIEW
+        risky: true
       - repair: If it cannot be deleted, use a different name, or ask the instance's operator to release this one.
     samples:
       match:
@@ -395,7 +399,7 @@ signatures:
       name: {field: text, regex: "name '([^']+)'"}
     meaning: In zrok 2, an account must create a name, in a namespace that it has access to, before a share can use it.
     steps:
-      - check: List the account's names and namespaces, and compare them with the `-n NAMESPACE:NAME` option.
+      - check: List the account's names and namespaces, and compare them with the `-n <namespace>:<name>` option.
         command: zrok2 list names; zrok2 list namespaces
         run-on: the zrok host
       - repair: If the name is not listed, create it. If another account owns it, choose a different name.
@@ -422,7 +426,7 @@ signatures:
         command: zrok2 delete name -n {.namespace-token|the namespace} {.unused-name|the name to release}
         run-on: the zrok host
         warning: its URL stops working, and another account can then reserve the name.
-        risky: true # REVIEW
+        risky: true
       - repair: If you need them all, ask the instance's operator to raise the limit.
     samples:
       match:
@@ -445,7 +449,7 @@ signatures:
       - cause: The zrok instance is overloaded or is being restarted.
     steps:
       - repair: Wait at least as long as the message says, or a minute, then retry.
-      - repair: >-
+      - prevent: >-
           If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
       - repair: If the error persists after a pause, contact the instance's operator.
     samples:
@@ -526,8 +530,8 @@ signatures:
         check: review `--access-grant` or `AccessGrants`.
     steps:
       - repair: >-
-          For a public share, name a frontend with `--frontend NAME`, or `Frontends: []string{"NAME"}` in the SDK. The
-          hosted service's is `public`, and `zrok overview public-frontends` lists yours.
+          For a public share, name a frontend with `--frontend <name>`, or `Frontends: []string{"<name>"}` in the SDK.
+          The hosted service's is `public`, and `zrok overview public-frontends` lists yours.
       - repair: For a closed share, correct the email addresses in its access grants.
 
   - id: zrok-compose-file-missing
@@ -630,7 +634,7 @@ signatures:
       - cause: For an access, the share that it connects to was deleted.
         check: run `zrok2 agent status`.
     steps:
-      - repair: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
+      - check: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
         command: zrok2 agent status
         run-on: the zrok host
       - repair: >-

@@ -14,10 +14,11 @@ diagnoses:
       - check: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
         command: zrok2 status
         run-on: the zrok host
-      - repair: In the zrok web console, copy the account token, and delete unused environments if the limit is reached.
+      - check: In the zrok web console, copy the account token, and check whether the environment limit is reached.
+      - repair: If the limit is reached, delete unused environments.
         warning: deleting an environment removes all of its shares.
-        risky: true # REVIEW
-      - repair: Enable zrok with that token (`zrok enable TOKEN` in 1.x).
+        risky: true
+      - repair: Enable zrok with that token (`zrok enable <token>` in 1.x).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
     confirm:
@@ -47,7 +48,7 @@ diagnoses:
     cause: Its share is unavailable, and quick retries can trigger the instance's rate limit.
     remedy:
       - repair: Fix the error that zrok prints before each exit.
-      - repair: Delay each restart by a minute, or let `zrok2 agent` run the share.
+      - prevent: Delay each restart by a minute, or let `zrok2 agent` run the share.
     confirm:
       - {command: "systemctl status 'zrok*'", expect: 'a recent start, if systemd runs zrok'}
     alternatives:

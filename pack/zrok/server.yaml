@@ -20,7 +20,7 @@ signatures:
     steps:
       - repair: Retry in a few minutes.
         run-on: the zrok host
-      - check: If you run the instance, read the zrok controller's log.
+      - investigate: If you run the instance, read the zrok controller's log.
         command: sudo journalctl -u zrok2-controller --since '10 minutes ago'
         run-on: the host of the zrok service
 
@@ -314,10 +314,10 @@ signatures:
         command: zrok overview
         run-on: the account owner's host
         for: any
-      - repair: Delete unused environments.
+      - repair: Delete the environments that are no longer in use.
         warning: deleting an environment removes all of its shares.
         for: limits-error
-        risky: true # REVIEW
+        risky: true
       - repair: Close unused accesses to the share or, for a bandwidth limit, wait for its period to end.
         for: limited-share
       - prevent: >-
@@ -434,11 +434,11 @@ signatures:
       - cause: The zrok controller had an internal error.
         if: {text: [disableInternalServerError]}
     steps:
-      - repair: If the environment is still listed, delete it.
+      - check: Check whether the zrok web console still lists the environment.
+      - repair: If it is still listed, delete it there.
         run-on: in the console
         warning: deleting an environment removes all of its shares.
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: zrok-environment-of-other-release
     title: zrok environment version mismatch
@@ -479,7 +479,7 @@ signatures:
     causes:
       - {id: agent-not-enrolled, if: {text: [agent not enrolled]}}
       - {id: agent-already-enrolled, if: {text: [agent already enrolled]}}
-      - {id: agent-not-enrolled-2, if: {text: [agent not enrolled, agent already enrolled]}}
+      - {id: about-enrollment, if: {text: [agent not enrolled, agent already enrolled]}}
       - {id: agent-reported-version, if: {text: [agent reported version]}}
       - {id: address-already-in, if: {text: [address already in use]}}
     steps:
@@ -490,15 +490,15 @@ signatures:
       - check: Check whether the agent is running.
         command: zrok2 agent status
         run-on: the zrok host
-        for: not agent-not-enrolled-2
+        for: not about-enrollment
       - repair: Restart the agent with the same zrok version as this command.
         for: agent-reported-version
       - repair: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` in 1.x).
         for: address-already-in
-      - repair: If it is not running, start it.
+      - repair: If the agent is not running, start it.
         command: zrok2 agent start
         run-on: the zrok host
-        for: not agent-not-enrolled-2
+        for: not about-enrollment
 
   - id: zrok-visitor-login-failed
     title: zrok share OAuth login failed
