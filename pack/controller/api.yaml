@@ -28,7 +28,7 @@ signatures:
       - cause: The request itself cannot be fulfilled.
         check: the same `uri` always fails with the same `error`.
     steps:
-      - check: Identify the request and the reason from `uri` and `error`.
+      - investigate: Identify the request and the reason from `uri` and `error`.
         for: error-unknown
       - repair: Finish upgrading all controllers to the same version.
         command: '@cluster list'
@@ -187,18 +187,19 @@ signatures:
           Check that the CA has the V (verified) and A (auto-enrollment) flags. A `caCheckCount` of 0 means that no CA
           has both.
         command: ziti edge list cas
-      - check: Check that the device's certificate is current and allows client authentication.
-        command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
-        run-on: the device
-      - repair: If the certificate is at fault, reissue it or configure the device to send the full chain.
-      - check: If the CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
       - repair: If auto-enrollment is disabled, enable it.
         command: ziti edge update ca {.name|the CA name} --autoca
         warning: >-
           anyone holding a certificate from this CA can then create an identity. On controllers 1.6.17 and earlier,
           1.7 and 2.0.0, the update adds an empty external ID claim to a CA that had none, which blocks enrollment.
-          Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
+          Clear it with `ziti edge update ca <name> --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
+        risky: true
+      - repair: If the CA is unverified, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
+      - check: Check that the device's certificate is current and allows client authentication.
+        command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
+        run-on: the device
+      - repair: If the certificate is at fault, reissue it or configure the device to send the full chain.
     see-also: The client receives `CERT_FAILED_VALIDATION`.
     samples:
       match:
@@ -423,7 +424,7 @@ signatures:
       - could not render API Session [%s] for Session [%s], orphaned session - should not be possible # controller/internal/routes/session_api_model.go
     harmless-note: Messages about a `Session` are expected while sessions are being removed.
     meaning: >-
-      A policy, enrollment or session refers to an entity that no longer exists, shown as `@ID`. The API response
+      A policy, enrollment or session refers to an entity that no longer exists, shown as `@<id>`. The API response
       omits it.
     causes:
       - cause: The entity was just deleted.
@@ -431,7 +432,7 @@ signatures:
       - cause: The database is inconsistent.
         check: the message repeats for the same ID.
     steps:
-      - check: If the message repeats for the same ID, run a read-only integrity check.
+      - investigate: If the message repeats for the same ID, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
 
   - id: web-setting-outdated
@@ -456,7 +457,7 @@ diagnoses:
     summary: '{source} probed the TLS ports of several nodes, as a scanner or a health check does.'
     cause: Its connections are not TLS, so they are rejected and do no harm.
     remedy:
-      - repair: If {source} is not a scanner or a monitor of yours, block it in the firewall.
+      - prevent: If {source} is not a scanner or a monitor of yours, block it in the firewall.
     confirm:
       - command: getent hosts {source}
         expect: the name of a scanner or a load balancer
@@ -478,7 +479,7 @@ diagnoses:
       {failed.count} such errors.
     cause: Typical sources are wrong passwords, stale tokens, scanners and health checks that use the wrong protocol.
     remedy:
-      - check: If failures are frequent, identify the clients from the logged addresses.
+      - investigate: If failures are frequent, identify the clients from the logged addresses.
     confirm:
       - command: ziti edge login
         expect: a successful login with the correct password

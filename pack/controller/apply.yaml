@@ -49,7 +49,7 @@ signatures:
       - repair: If it is not, re-enroll it with this procedure.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
-        risky: true # REVIEW
+        risky: true
     samples:
       match:
         - '{"level":"error","msg":"router without fingerprints connecting [id: r1], ignoring","routerFingerprint":"","routerId":"r1","routerName":"router1","time":"2026-11-22T20:00:39.842Z"}'
@@ -151,18 +151,16 @@ signatures:
       - repair: >-
           If every member logged the same error about the request, none applied it, so correct or ignore the request.
           Repeat the comparison for each index that failed.
-      - repair: >-
+      - repair: If this is the only controller, repeat the change. No further action is needed.
+      - check: >-
           If another member logged a different error, or none although its log covers that time, the data may have
           diverged. Check the disk and free space as needed.
         command: df -h {.datadir|the cluster.dataDir path}
         run-on: this controller's host
-      - repair: If this is the only controller, repeat the change. No further action is needed.
       - repair: "If other members applied the change, reset this controller's data directory and rejoin it:"
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-rejoin-node
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
       If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
       space and promptly restarting the controller may still apply it.
@@ -218,11 +216,13 @@ signatures:
       - The databases have diverged, in which case other members log no error at this Raft index.
     steps:
       - repair: Correct the request.
+      - check: In a cluster, check whether the other members logged the same error at this Raft index.
+        command: '@log ziti-controller | grep ''applying log resulted in error'''
+        run-on: each of the other members
       - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"error":"duplicate value ''dup'' in unique index on identities store","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":42,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:42:36.897Z"}'
@@ -279,11 +279,13 @@ signatures:
       - The databases have diverged, in which case only this member logs the error at this Raft index.
     steps:
       - repair: Correct the request.
+      - check: In a cluster, check whether the other members logged the same error at this Raft index.
+        command: '@log ziti-controller | grep ''applying log resulted in error'''
+        run-on: each of the other members
       - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
@@ -311,7 +313,7 @@ signatures:
           `ziti edge list identities 'id in ["TERMINATORIDENTITY","EXISTINGIDENTITY"]'` shows two intended hosts.
       - cause: The host re-enrolled as a new identity, and its old terminator remains.
         check: >-
-          `ziti fabric list terminators 'instanceId="INSTANCEID"'` shows the host's previous identity as `Host ID`.
+          `ziti fabric list terminators 'instanceId="<instance-id>"'` shows the host's previous identity as `Host ID`.
     steps:
       - check: Check whether the two identities are separate hosts or one host's old and new identities.
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
@@ -326,11 +328,12 @@ signatures:
           If the host re-enrolled, stop the client that uses the old identity. Its terminator is removed when it
           disconnects.
         run-on: the hosting tunneler's host
+      - check: Once that client has stopped, check whether its terminator remains.
+        command: ziti edge list terminators 'id="{siblingId}"'
       - repair: If the old terminator remains after that client stops, delete it.
         command: ziti edge delete terminator {siblingId}
         warning: do not delete the terminator of a running host. That interrupts the service.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:54","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).validateTerminatorIdentity","identity":"host-a","level":"warning","msg":"validation of terminator failed, shared identity belongs to different identity","time":"2026-11-22T19:42:36.897Z"}'
@@ -360,12 +363,11 @@ signatures:
         run-on: any member, as root
       - prevent: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
+      - check: Check whether the other members applied this index or logged the same error.
       - repair: "If other members applied this index, reset this member's data directory and rejoin it:"
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-rejoin-node
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
       `zlog rules show recipe-recover-without-quorum`.
@@ -425,7 +427,7 @@ diagnoses:
     summary: '{node} logged {rejected.count} errors about a duplicate name.'
     cause: Clients are creating the same entity twice, or concurrently through different controllers.
     remedy:
-      - repair: Change the client to check whether the entity exists before creating it.
+      - prevent: Change the client to check whether the entity exists before creating it.
     confirm:
       - command: ziti edge list identities 'name="'"${ENTITY_NAME:?the name in the message}"'"'
         expect: exactly one entity

@@ -46,6 +46,7 @@ signatures:
           do not enable a CA that was disabled deliberately. Controllers up to 1.6.17, 1.7 and 2.0.0 then add an empty
           external ID claim if there was none, blocking enrollment. Remove it with `--clear-external-id-claim` (CLI
           1.6.18, 2.0.1 or later).
+        risky: true
       - repair: If the issuer is another network's CA, create an identity in this one and enroll the device.
       - repair: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
@@ -84,7 +85,7 @@ signatures:
           `ziti edge list authenticators 'certFingerprint="FINGERPRINT"'` finds nothing. Identify the device with
           `openssl x509 -in cert.pem -noout -fingerprint -sha1`.
       - cause: The device was restored from a backup that predates a certificate renewal.
-        check: '`ziti edge list authenticators ''identity="ID"''` shows a newer certificate.'
+        check: '`ziti edge list authenticators ''identity="<id>"''` shows a newer certificate.'
       - cause: The controller's database was restored from a backup that predates the enrollment.
         check: many devices fail together, all enrolled after the backup.
       - cause: The certificate is from a third-party CA with no external ID claim and has not been enrolled.
@@ -92,15 +93,15 @@ signatures:
     steps:
       - check: Look up the fingerprint and check whether the identity still exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'; ziti edge list identities 'name="{.name}"'
-      - repair: If the identity was deliberately deleted, remove its file from the device.
-        warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
-      - check: If many devices have failed since a database restore, look for a newer backup before re-enrolling them.
       - repair: >-
           If the identity exists, create a one-day token and re-enroll the device, which keeps its attributes and
           policies. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments
-          'identity="IDENTITYID"'` and remove it with `ziti edge delete enrollment ID`.
+          'identity="<identity-id>"'` and remove it with `ziti edge delete enrollment <id>`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true # REVIEW
+        risky: true
+        warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
+      - repair: If the identity was deliberately deleted, remove its file from the device.
+        warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
       - repair: >-
           If the identity was deleted by mistake, recreate it and enroll the device. It gets a new ID, so update any
           policies that referenced it directly.
@@ -139,7 +140,7 @@ signatures:
     meaning: No identity has the external ID extracted from this third-party CA certificate.
     causes:
       - cause: The identity has not been created or enrolled.
-        check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
+        check: run `ziti edge list identities 'externalId="<external-id>"'`.
       - cause: The CA's external ID claim extracts the wrong part of the certificate.
         check: the logged `externalId` has an unexpected format. Review the claim in `ziti edge list cas -j`.
     steps:
@@ -215,35 +216,35 @@ signatures:
       - cause: The device was offline, or its client did not renew the certificate in time.
         check: only one device is affected. Run `openssl x509 -in cert.pem -noout -dates`.
       - cause: A third-party CA issued the certificate, and it was not replaced in time.
-        check: '`1st Party` is false in `ziti edge list authenticators ''id="AUTHENTICATORID"''`.'
+        check: '`1st Party` is false in `ziti edge list authenticators ''id="<authenticator-id>"''`.'
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
       - check: Check the certificate's source. If `1st Party` (1.6.1 and later) is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
       - repair: >-
-          If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
-          external ID.
-      - repair: >-
           If the controller issued it, re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its
           unused enrollment first. The old authenticator remains, so delete it once the device has enrolled.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o identity.jwt
         warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: >-
+          If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
+          external ID.
       - repair: If the certificate's dates are valid, correct the controller's clock.
         command: '@show-clock'
         run-on: the controller's host
+        for: clock-wrong
       - check: >-
           If the controller issued it and you cannot access the device, check which secondary factors its auth policy
           requires.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - repair: >-
           Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
-          `--secondary-req-ext-jwt-signer ID` if the original policy requires them. It allows no password or external
+          `--secondary-req-ext-jwt-signer <id>` if the original policy requires them. It allows no password or external
           JWT as the primary method.
         command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           Assign the temporary policy, so that the client can authenticate and renew its certificate. Current versions
           of ziti-edge-tunnel do so automatically.
@@ -251,14 +252,14 @@ signatures:
         warning: >-
           anyone with a copy of the expired certificate and its key can authenticate until you restore the original
           policy. Policies do not expire.
-        risky: true # REVIEW
+        risky: true
       - repair: Restore the original policy as soon as the device has renewed its certificate.
         command: ziti edge update identity {identityId} -P {authPolicyId}
+        risky: true
       - repair: Delete the temporary policy.
         command: ziti edge delete auth-policy expired-{identityId}
         warning: if the deletion is rejected, the identity still has the weaker policy. Restore the original first.
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
       An expired CA produces different messages, from the earlier trust check. Current versions of ziti-edge-tunnel
       renew a controller-issued certificate once it has less than 30 days left, provided that they can authenticate. A C
@@ -308,7 +309,7 @@ signatures:
     steps:
       - check: Look up the authenticator. The request fails if its identity no longer exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"' -j
-      - check: Run a read-only integrity check to find other inconsistencies.
+      - investigate: Run a read-only integrity check to find other inconsistencies.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - repair: >-
           If the identity no longer exists, recreate it with its attributes and enroll the device. It gets a new ID,
@@ -413,7 +414,7 @@ diagnoses:
       A client that has just enrolled can reach a cluster member to which the enrollment has not yet been replicated.
     remedy:
       - repair: Reload the identity or restart the client, so that it authenticates again. It needs no new enrollment.
-      - repair: In scripts, wait a few seconds between enrolling an identity and using it.
+      - prevent: In scripts, wait a few seconds between enrolling an identity and using it.
     confirm:
       - command: ziti edge list identities 'true limit none' -j
         expect: the new identities have the fingerprints that were not found

@@ -32,24 +32,23 @@ signatures:
         for: not secondary-external-jwt or allowed-signers-does
       - repair: Log in at the provider whose signer the policy requires, which the error names.
         for: secondary-external-jwt
+      - check: Review the identity's auth policy.
+        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
       - repair: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
         warning: this affects every identity with the policy. The CLI replaces the list, so repeat its signers.
         for: allowed-signers-does
-        risky: true # REVIEW
+        risky: true
       - repair: To let the provider alone authenticate users, allow external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: >-
           every identity with this policy can then authenticate with a token instead of its certificate or password,
           from any signer unless the policy lists some. In 2.x, the update clears the policy's tags.
-        for: [not secondary-external-jwt or allowed-signers-does, any]
-        risky: true # REVIEW
+        for: not secondary-external-jwt or allowed-signers-does
+        risky: true
       - repair: To allow it for this user only, assign another policy instead.
         command: ziti edge update identity {identityId} -P {.policy|the policy name}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-        risky: true # REVIEW
-        for: any
-      - check: Review the identity's auth policy.
-        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
+        risky: true
     see-also: In 2.0 and later, the controller gives no reason for a rejected authentication.
 
   - id: idp-login-unexplained
@@ -83,7 +82,7 @@ signatures:
         check: '`identity not found by externalId` appears just before, with the ID.'
       - cause: The token's audience or identity claim does not match the signer.
         check: >-
-          inspect the tokens with `ziti ops verify ext-jwt-signer oidc SIGNER --controller-url URL --authenticate`
+          inspect the tokens with `ziti ops verify ext-jwt-signer oidc <signer> --controller-url <url> --authenticate`
           (1.5 and later).
         after: [write-external-jwt-signer]
       - cause: The user's auth policy does not allow this signer.
@@ -96,7 +95,7 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - check: >-
           If they match, check that an identity has the user's external ID and that its auth policy allows the signer.
-      - repair: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
+      - prevent: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
         versions: '>=2.0 <2.1'
       - check: >-
           If all users are affected, check that the controller can reach the provider and whether the signer changed.
@@ -148,7 +147,7 @@ signatures:
       - cause: The token expired, or the clocks are skewed.
         confirmed-by: [token is expired, used before issued]
     steps:
-      - check: Find the reason in the `error` field.
+      - investigate: Find the reason in the `error` field.
         for: error-unknown
       - check: >-
           Run a test login and compare its tokens with the signer. The provider must allow
@@ -194,7 +193,7 @@ signatures:
     resolved-meaning: The credentials were valid, but no identity matched {externalId|them}.
     causes:
       - cause: The user's identity has not been created.
-        check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
+        check: run `ziti edge list identities 'externalId="<external-id>"'`.
       - cause: The signer reads the wrong claim, such as `sub` instead of `email`.
         check: the logged `externalId` has a different format from those in `ziti edge list identities -j`.
         after: [write-external-jwt-signer]
@@ -202,7 +201,7 @@ signatures:
         check: look at `useExternalId` in `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [identity with id … not found]
       - cause: With password authentication, the username's identity was deleted.
-        check: run `ziti edge list identities 'id="ID"'`.
+        check: run `ziti edge list identities 'id="<id>"'`.
     steps:
       - repair: If the user has no identity, create one.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
@@ -289,10 +288,10 @@ signatures:
         warning: do not restart the controller until this works; that clears its cached keys.
         for: not did-not-parse or illegal-base64-data
       - repair: >-
-          Allow the controller to reach the provider in DNS and firewalls, or restore the provider. Versions 1.6.20
-          and 2.0.3 ignore `HTTPS_PROXY`.
+          If the test cannot connect, allow the controller to reach the provider in DNS and firewalls, or restore the
+          provider. Versions 1.6.20 and 2.0.3 ignore `HTTPS_PROXY`.
         for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
-        risky: true # REVIEW
+        risky: true
       - repair: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
         warning: >-
@@ -352,13 +351,16 @@ signatures:
           matching entry. An allow list cannot override it.
         warning: the controller can then fetch from everything that the entry no longer covers.
         for: jwks-fetch-denied
+        risky: true
       - repair: If the endpoint is correct and `allowedHostnames` blocks it, append its hostname to that list.
         warning: keep the other entries, and do not create this list; it blocks every provider that it omits.
         for: jwks-fetch-allowed
+        risky: true
       - repair: >-
           If the endpoint is correct and `blockPrivateAddresses` blocks it, append its address to `allowedIPs`,
           keeping the other entries.
         for: jwks-fetch-block
+        risky: true
       - repair: If you changed `edge.externalJwtSigners.jwksFetch`, restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
@@ -449,9 +451,10 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - investigate: Find out who disabled the signer and why.
-      - repair: If it was disabled by mistake, enable it.
+      - repair: If the signer was disabled by mistake, enable it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
         warning: this restores access for every user of the provider. In 2.x, the update clears the signer's tags.
+        risky: true
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-token-audience-wrong
@@ -612,6 +615,7 @@ signatures:
         check: all users of the provider are affected.
     steps:
       - repair: Wait a few minutes for the user to finish logging in at the provider.
+        for: just-began
       - repair: If authentication never succeeds, upgrade the client.
       - repair: If all users are affected, make sure that the proxy forwards the `Authorization` header.
         run-on: the proxy

@@ -55,7 +55,7 @@ signatures:
       - cause: The user is logged in to the wrong account at the provider.
         check: only one user is affected, and logging out at the provider fixes it.
       - cause: The external ID is assigned to the wrong identity.
-        check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
+        check: run `ziti edge list identities 'externalId="<external-id>"'`.
     steps:
       - repair: Log out at the provider and log in with the correct account.
         run-on: the device
@@ -171,8 +171,8 @@ signatures:
     causes:
       - cause: The certificate is a wildcard and the `edge-oidc` API has no `allowedHostnames`.
         check: >-
-          `curl -k https://NAME:PORT/oidc/.well-known/openid-configuration` returns 404. List the SANs with `openssl
-          x509 -noout -ext subjectAltName -in SERVER_CERT`.
+          `curl -k https://<name>:<port>/oidc/.well-known/openid-configuration` returns 404. List the SANs with
+          `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
         confirmed-by: [wildcard DNS SAN]
       - cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
         confirmed-by: [not covered by any active server certificate SAN]
@@ -244,14 +244,15 @@ signatures:
         command: ziti edge create revocation jti {tokenId}
         versions: '>=2.0'
         for: queue-full
-        risky: true # REVIEW
+        risky: true
+      - investigate: Find out whether the identity's tokens may have been stolen, for example from a lost device.
       - repair: If you suspect that tokens were stolen, revoke all of the identity's sessions.
         command: ziti edge create revocation identity {.identityid|the identity ID}
         warning: >-
           this disconnects the identity's clients until they re-authenticate. To block access, you must also disable
           the identity.
         versions: '>=2.0'
-        risky: true # REVIEW
+        risky: true
 
   - id: oidc-certificate-does-not-fit-session
     aliases: [oidc-pop-failed, api-token-refused]

@@ -53,9 +53,9 @@ signatures:
     meaning: No authenticator on this network has that username. The `error` field is always null for this message.
     causes:
       - cause: The username is misspelled or belongs to a different network.
-        check: run `ziti edge list authenticators 'updbUsername="NAME"'`.
+        check: run `ziti edge list authenticators 'updbUsername="<name>"'`.
       - cause: The identity has only a certificate authenticator.
-        check: run `ziti edge list authenticators 'identity="ID"'`.
+        check: run `ziti edge list authenticators 'identity="<id>"'`.
       - cause: >-
           This controller was never initialized or joined, or started with a different `dataDir`, so even `admin` is
           unknown.
@@ -89,7 +89,7 @@ signatures:
         check: no wrong passwords precede the lockout, and a script typically logs in repeatedly.
         if: {versions: <2.0}
     steps:
-      - check: Check for password guessing, shown by many usernames or many failures per minute.
+      - investigate: Check for password guessing, shown by many usernames or many failures per minute.
       - repair: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
         command: '@restart ziti-controller'
         run-on: the controller that logged the message
@@ -107,6 +107,11 @@ signatures:
         command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: unlocking the identity allows any password-guessing attack to resume.
+        risky: true
+        for: any
+      - investigate: >-
+          Find out whether a script logs in frequently as this identity, because 1.x also counts successful attempts.
+        versions: <2.0
       - prevent: >-
           Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.number}
@@ -114,20 +119,20 @@ signatures:
           the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
           In 2.x, the update clears the policy's tags.
         versions: <2.0
-        risky: true # REVIEW
-        for: any
-      - repair: Restore the previous limit after the upgrade.
+        risky: true
+      - prevent: Restore the previous limit after the upgrade.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.previous-limit|the previous limit}
         versions: <2.0
         warning: in 2.x, the update clears the policy's tags.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - check: If the locked identity is an administrator, check whether another administrator can log in.
       - repair: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
           administrator with a new username. Then start it again.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.new-username|an unused username} {.password}
         run-on: the sole controller's host, as the service user
         warning: do not do this in a cluster, because the controllers' databases would diverge.
+        risky: true
       - repair: >-
           If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore it
           with `zlog rules show recipe-restore-cluster`.
@@ -135,11 +140,11 @@ signatures:
         run-on: the leader's host, as the service user
         warning: >-
           this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
+        risky: true
       - repair: If you added a debug administrator, use it to unlock the original one, then delete it.
         command: ziti edge delete identity debug-admin
         warning: confirm first that the original administrator can log in, or you will be locked out again.
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
       Later attempts log `identity is disabled`, even with a certificate. If the `admin` policy has a limit (`default`
       has none), anyone who can reach the API can lock it out. The 1.x counter bug is openziti/ziti#3333, fixed in
@@ -180,10 +185,14 @@ signatures:
         versions: <2.0
         impact: stop
         for: username
-      - repair: Enable the identity through the management API, because the CLI has no command for it.
+      - repair: >-
+          If the identity should have access, enable it through the management API, because the CLI has no command for
+          it.
         command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         run-on: the controller's host
         warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
+        risky: true
+        for: any
       - repair: If you need a session token for that request, authenticate and copy `token` from the response.
         command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
@@ -204,30 +213,30 @@ signatures:
       attempted.
     causes:
       - cause: The policy was tightened, or the identity was assigned a stricter one.
-        check: run `ziti edge list auth-policies 'id="AUTHPOLICYID"'`.
+        check: run `ziti edge list auth-policies 'id="<auth-policy-id>"'`.
       - cause: A user who should use the identity provider tried an old identity file or password.
         check: the policy allows only ext-jwt.
       - {id: does-not-allow, if: {text: [does not allow updb]}}
       - {id: invalid-certificate-authentication, if: {text: [invalid certificate authentication]}}
     steps:
+      - repair: >-
+          If the user has a method that the auth policy allows, such as the identity provider, authenticate with that.
       - check: Check which methods the auth policy allows.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - repair: Authenticate with an allowed method, such as the identity provider.
       - repair: If this identity needs the rejected method, assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: Allow certificates in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy. In 2.0, it also clears its tags.
-        for: [not does-not-allow, any]
-        risky: true # REVIEW
+        for: not does-not-allow
+        risky: true
       - repair: Allow passwords in the policy only if every identity that uses it needs them.
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-allowed
         warning: this allows passwords for every identity with the policy. In 2.0, it also clears its tags.
-        for: [not invalid-certificate-authentication, any]
-        risky: true # REVIEW
+        for: not invalid-certificate-authentication
+        risky: true
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
@@ -247,19 +256,20 @@ signatures:
     meaning: The controller could not read the identity's auth policy, without which the identity cannot authenticate.
     causes:
       - cause: The identity refers to an auth policy that no longer exists.
-        check: run `ziti edge list auth-policies 'id="AUTHPOLICYID"'`.
+        check: run `ziti edge list auth-policies 'id="<auth-policy-id>"'`.
       - cause: The database was unreadable.
         check: read `error` and look for other database errors at the same time.
     steps:
       - check: Check whether the auth policy still exists.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - check: If several identities are affected, run a read-only integrity check.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - repair: If the policy no longer exists, assign the identity another one.
         command: ziti edge update identity {identityId} -P default
         warning: >-
           `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a
           stricter policy.
+        risky: true
+      - check: If several identities are affected, run a read-only integrity check.
+        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
 
   - id: login-password-record-unreadable
     aliases: [invalid-auth]

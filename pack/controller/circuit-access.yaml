@@ -26,7 +26,7 @@ signatures:
         run-on: the controller's host
         warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
-          controller snapshot-db FILE`.
+          controller snapshot-db <file>`.
         versions: '>=1.4.0 <1.4.3'
     see-also: >-
       The controller then logs `responded with error` with `invalid api session`. The session certificate bug is
@@ -47,7 +47,7 @@ signatures:
       - cause: An SDK application is mixing up its sessions.
         check: identify the application that owns the session.
     steps:
-      - check: Identify the application and report the bug to its developer. No network change is needed.
+      - investigate: Identify the application and report the bug to its developer. No network change is needed.
 
   - id: dial-router-not-allowed
     aliases: [edge-router-not-allowed]
@@ -82,18 +82,19 @@ signatures:
         for: not tunnel-create
       - repair: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
-        risky: true # REVIEW
+        risky: true
+        for: tunnel-create or any
       - repair: If the identity does not have the router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
         for: not tunnel-create
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           If you do not restrict services by router, allow all services on all routers. Service policies still control
           access.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
         warning: this removes every existing restriction of a service to specific routers.
         for: not tunnel-create
-        risky: true # REVIEW
+        risky: true
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
@@ -113,7 +114,7 @@ signatures:
     causes:
       - id: terminator-did-not
         cause: The terminator was created manually with the `transport` binding, which cannot encrypt.
-        check: look at the Binding column in `ziti edge list service terminators NAME`.
+        check: look at the Binding column in `ziti edge list service terminators <name>`.
         if: {text: [terminator did not send]}
       - cause: The host bound the service before encryption was enabled.
         check: encryption was enabled after the host started.
@@ -137,13 +138,13 @@ signatures:
         for: terminator-did-not
       - check: Test the service. Dials that use the old terminator will still fail.
         for: terminator-did-not
-      - repair: Delete the old terminator, leaving encryption enabled.
+      - repair: If you created a new terminator, delete the old one, leaving encryption enabled.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           confirm that the ID belongs to the `transport` terminator. A deleted terminator is not recreated
           automatically.
         for: terminator-did-not
-        risky: true # REVIEW
+        risky: true
     see-also: >-
       The client receives the same error. When the terminator is at fault, the controller creates the circuit and then
       removes it.
@@ -164,12 +165,14 @@ signatures:
         confirmed-by: [tunneling not enabled]
     steps:
       - repair: >-
-          Enable tunneling for the router. If it should not tunnel, remove the `tunnel` listener from its
-          configuration instead.
+          If the router should be a tunneler, enable tunneling. Otherwise, remove the `tunnel` listener from its
+          configuration.
         command: ziti edge update edge-router {routerId|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
+        risky: true
+        for: any
       - repair: Restart the router if it has exited or the error persists.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -204,12 +207,13 @@ signatures:
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
-        for: not timeout
+        for: [not timeout, any]
+        risky: true
       - repair: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
         command: '@start ziti-router'
         run-on: the router's host
         for: not timeout
-      - check: Check that the controller is running and responsive, then start the router.
+      - repair: Check that the controller is running and responsive, then start the router.
         command: '@start ziti-router'
         run-on: the router's host
         for: timeout
@@ -227,19 +231,26 @@ signatures:
       The built-in tunneler immediately stops intercepting and hosting, but the router keeps serving other clients.
       The logged ID is the router's.
     causes:
-      - cause: Tunneling was turned off for the router, or the router was deleted.
-        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'id="ROUTERID"' -j`.
+      - id: deleted
+        cause: Tunneling was turned off for the router, or the router was deleted.
+        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'id="<router-id>"' -j`.
         if: {text: [identity.deleted]}
       - cause: The router's identity was disabled.
-        check: look at `disabled` in `ziti edge list identities 'id="ROUTERID"' -j`.
+        check: look at `disabled` in `ziti edge list identities 'id="<router-id>"' -j`.
         if: {not-text: [identity.deleted]}
     steps:
-      - check: Confirm whether the change was intentional.
+      - investigate: Find out who made the change, and whether it was intentional.
       - repair: >-
           If the identity was deleted by mistake, re-enable tunneling. The new identity needs its role attributes and
           direct policy references restored.
         command: ziti edge update edge-router {.routerid|the router ID} --tunneler-enabled
-      - repair: If the identity is disabled, enable it with the management API's `identities/ROUTERID/enable` endpoint.
+        risky: true
+        for: deleted
+      - repair: >-
+          If the identity was disabled by mistake, enable it with the management API's `identities/<router-id>/enable`
+          endpoint.
+        risky: true
+        for: not deleted
       - repair: If the tunneler does not recover within a few minutes, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -273,10 +284,10 @@ signatures:
     steps:
       - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-      - repair: If access was removed by mistake, recreate the Dial policy.
+      - repair: If Dial is N and access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.
-        risky: true # REVIEW
+        risky: true
       - repair: If Dial is Y, restart the client to get a new API session. This drops its connections.
         run-on: the client's host
     see-also: The controller then logs `responded with error` with `invalid service` or `invalid api session`.

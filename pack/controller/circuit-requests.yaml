@@ -23,15 +23,15 @@ signatures:
     meaning: No router, tunneler or application had a terminator for the service when it was dialed.
     causes:
       - cause: The hosting tunneler or application is stopped or not connected to an edge router.
-        check: run `ziti edge list service terminators NAME`.
+        check: run `ziti edge list service terminators <name>`.
       - cause: The hosting identity has no Bind policy for the service.
-        check: '`ziti edge policy-advisor services NAME -q` should show Bind as Y for the host.'
+        check: '`ziti edge policy-advisor services <name> -q` should show Bind as Y for the host.'
         after: [write-service-policy, dial-policy-changed]
       - cause: Edge router and service edge router policies give the host and the service no router in common.
-        check: run `ziti edge policy-advisor identities HOST NAME -q`.
+        check: run `ziti edge policy-advisor identities <host> <name> -q`.
         after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
-        check: run `ziti edge list service configs NAME`.
+        check: run `ziti edge list service configs <name>`.
     steps:
       - repair: >-
           Start the tunneler or application that hosts the service, and keep it running whenever the service is
@@ -41,10 +41,10 @@ signatures:
       - repair: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
         warning: verify the identity first, because it will receive the service's client traffic.
-        risky: true # REVIEW
+        risky: true
       - repair: If there is no common router, assign one of the hosting identity's routers to the service.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{.router}
-        risky: true # REVIEW
+        risky: true
       - check: >-
           If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
           require.
@@ -74,11 +74,11 @@ signatures:
       - cause: >-
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
           without an instance ID.
-        check: look at the Identity column in `ziti edge list service terminators NAME`.
+        check: look at the Identity column in `ziti edge list service terminators <name>`.
       - cause: The host selected by `dialOptions.identity` or the SDK's identity dial option is offline.
-        check: run `ziti edge list service terminators NAME`.
+        check: run `ziti edge list service terminators <name>`.
       - cause: The requested instance ID is spelled differently from the host's.
-        check: compare it with the Identity column in `ziti edge list service terminators NAME`.
+        check: compare it with the Identity column in `ziti edge list service terminators <name>`.
     steps:
       - check: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service} 'limit none'
@@ -110,7 +110,7 @@ signatures:
     causes:
       - cause: The terminating router is down or has lost its control channel.
         check: >-
-          find it with `ziti edge list service terminators NAME`, then look at Online in `ziti fabric list routers
+          find it with `ziti edge list service terminators <name>`, then look at Online in `ziti fabric list routers
           'name="ROUTER"'`.
       - cause: The terminating router is connected only to other controllers in the cluster.
         check: run `ziti fabric inspect connected-routers`.
@@ -131,7 +131,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
-      - repair: Give each hosting identity several routers so that it can tolerate a router failure.
+      - prevent: Give each hosting identity several routers so that it can tolerate a router failure.
     see-also: >-
       The controller logs `disconnected` or `heartbeat not received in time` for the router, and names the router and
       terminator at debug level. The circuit event's cause is `NO_ONLINE_TERMINATORS`. The lost registration is
@@ -202,7 +202,7 @@ signatures:
         check: the controller logs `link fault` or `removing failed link` for these routers' link.
     steps:
       - repair: Retry the connection from the client.
-      - check: If the error recurs, search the controller's log for flapping links.
+      - investigate: If the error recurs, search the controller's log for flapping links.
         command: "@log-recent ziti-controller 1h | grep 'link fault'"
         run-on: the controller's host
     see-also: The circuit event's cause is `PATH_MISSING_LINK`.
@@ -221,7 +221,7 @@ signatures:
     meaning: The controller could not select a terminator, so the dial failed.
     causes:
       - cause: The service specifies a strategy that this controller does not support.
-        check: look at the Terminator Strategy column in `ziti edge list services 'name="NAME"'`.
+        check: look at the Terminator Strategy column in `ziti edge list services 'name="<name>"'`.
         if: {text: [terminatorStrategy with name … not found]}
     steps:
       - check: Check the service's Terminator Strategy column.
@@ -245,7 +245,7 @@ signatures:
     retried: {subject: [error]}
     meaning: The dial or bind for which the router made the request fails.
     steps:
-      - check: Look up the message in the `error` field.
+      - investigate: Look up the message in the `error` field.
         command: zlog explain {error|the text of the error field}
         for: error-unknown
     see-also: >-
@@ -272,7 +272,7 @@ signatures:
       router tunneler binds, the identity lacks access to it.
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
-        check: run `ziti edge list services 'id="ID"'`.
+        check: run `ziti edge list services 'id="<id>"'`.
       - id: tunnel-create-terminator
         cause: If the service still exists, the router's identity no longer has a Bind policy for it.
         check: run `ziti edge policy-advisor identities ROUTER SERVICE -q`.
@@ -287,6 +287,7 @@ signatures:
       - repair: If the policy advisor shows Bind as N for the router, restore its Bind policy.
         command: ziti edge policy-advisor identities {.router} {.service} -q
         for: tunnel-create-terminator
+        risky: true
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
 
   - id: dial-session-unknown-to-controller

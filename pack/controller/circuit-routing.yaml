@@ -94,7 +94,7 @@ signatures:
       logs may print the code as a memory address.
     causes:
       - cause: A manually created terminator has a misspelled binding or an address without `tcp:`.
-        check: review the Binding and Address columns in `ziti fabric list terminators 'service.name="NAME"'`.
+        check: review the Binding and Address columns in `ziti fabric list terminators 'service.name="<name>"'`.
       - cause: The router's configuration has no `edge:` section or has invalid `dialers:` options.
         check: the next message contains `unable to create dialer`.
       - cause: A 2.x router reported another dial error with a code that a 1.x controller does not know.
@@ -109,13 +109,14 @@ signatures:
       - repair: >-
           If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
+      - check: If you created a replacement, check that it is listed.
+        command: ziti fabric list terminators 'service="{serviceId}"'
       - repair: If you replaced a terminator, delete the faulty one.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           deleting a terminator is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications
           and routers manage.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: >-
           If the next message reports `unable to create dialer`, fix the router's `edge:` section and `dialers:`
           options instead, then restart it.
@@ -151,7 +152,7 @@ signatures:
       - cause: The router responded after the route timeout.
         check: '`timeout creating routes` appears seconds earlier for the same circuit.'
     steps:
-      - repair: Investigate the earlier dial failure, if there is one. These messages need no action.
+      - investigate: Investigate the earlier dial failure, if there is one. These messages need no action.
     see-also: A `rerouting circuit` or `rerouted circuit` message with the same circuit ID confirms a reroute.
 
   - id: route-message-not-sent

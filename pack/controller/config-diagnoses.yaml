@@ -185,27 +185,27 @@ diagnoses:
     causes:
       - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
       - {id: address-already-in, if: {text: [address already in use]}}
-      - {id: address-already-in-use, if: {text: [address already in use, cannot assign requested address]}}
+      - {id: permission-denied, if: {text: [permission denied]}}
     remedy:
       - check: Find the process that is using {taken.address|the port}.
         command: '@show-ports'
         run-on: '{node}'
-        for: not cannot-assign-requested
+        for: not cannot-assign-requested or permission-denied
       - repair: Stop that process. If you need it, move the controller's listener to another port instead.
         run-on: '{node}'
         warning: >-
           if it is another controller, it may be the one that serves the network. A new port cuts off every router,
           client and peer that uses the old one. Do not stop another process until you know what depends on it.
-        for: not cannot-assign-requested
+        for: not cannot-assign-requested or permission-denied
       - repair: If the address is not assigned to the host, restore it or correct the listener's bind address.
         command: ip addr
         run-on: '{node}'
         warning: do not change the advertised address, which other nodes use to connect.
-        for: not address-already-in
-      - repair: If the port is free and below 1024, give the service `CAP_NET_BIND_SERVICE`.
+        for: not address-already-in or permission-denied
+      - repair: If the port is below 1024, give the service `CAP_NET_BIND_SERVICE`.
         run-on: '{node}'
-        for: [not address-already-in-use, any]
-        risky: true # REVIEW
+        for: permission-denied
+        risky: true
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:

@@ -404,7 +404,7 @@ signatures:
       - repair: Reset each of the other controllers and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on those controllers will be lost. Do not start them with their old data.
-        risky: true # REVIEW
+        risky: true
         for: any
     references: ["https://github.com/openziti/ziti/issues/3849", "https://github.com/openziti/ziti/pull/3850"]
     samples:

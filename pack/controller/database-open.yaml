@@ -50,7 +50,9 @@ signatures:
         run-on: the controller's host
         warning: do not delete files in the data directory.
         for: no-space-left
-      - check: Check that the path is correct and that the service user can write to the file.
+      - check: >-
+          Check that the path is correct and that the service user can write to the file. If so, `invalid database`
+          means that the file is corrupt.
         command: sudo namei -l {path|the database file}
         run-on: the controller's host
         for: not timeout or permission-denied or no-space-left
@@ -59,18 +61,19 @@ signatures:
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
-        risky: true # REVIEW
+        risky: true
       - repair: If the file is corrupt and this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           If the file is corrupt and this is a standalone controller, move the file aside and put the latest backup in
           its place.
         warning: all changes since the backup will be lost.
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
+        risky: true
       - repair: >-
           Repeat the restore with an intact copy that the service user can write. The controller's data is unchanged.
         for: agent-error-performing
@@ -275,17 +278,17 @@ diagnoses:
           If the cluster has other members, reset {node} and rejoin it. With only two voters, skip the removal, which
           needs a leader:
         warning: anything that exists only on {node} will be lost.
-        risky: true # REVIEW
+        risky: true
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
-        risky: true # REVIEW
+        risky: true
       - repair: If this is the cluster's only member, restore the latest backup instead.
         if: {unknown: node.other-voters}
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
         member: '{node}'
-        risky: true # REVIEW
+        risky: true
       - repair: If this is a standalone controller, replace its `db:` file with the latest backup instead.
         if: {unknown: node.other-voters}
         command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller && @status ziti-controller'
@@ -293,6 +296,7 @@ diagnoses:
         warning: all changes since the backup will be lost.
         impact: stop
         member: '{.another}'
+        risky: true
     confirm:
       - command: bbolt check "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db"
         expect: errors for this file or for raft.db, with the controller stopped
@@ -366,7 +370,7 @@ diagnoses:
         impact: reset
         member: '{node}'
         if: {known: node.alike-voters}
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: If you want the newer version instead, reinstall it on {node}, and then upgrade {node.alike-voters}.
         warning: the cluster is read-only from the start of {node} until every member runs the same version.
@@ -379,6 +383,10 @@ diagnoses:
         command: '@start ziti-controller'
         run-on: '{node}'
         if: {unknown: node.alike-voters}
+      - check: If you must keep the older version, check whether other members run it and have a leader.
+        if: {unknown: node.alike-voters}
+        command: '@cluster list'
+        run-on: another member, as root
       - repair: >-
           If you must keep the older version and the other members run it with a leader, reset this member and rejoin
           it.
@@ -387,8 +395,7 @@ diagnoses:
         impact: reset
         member: '{node}'
         if: {unknown: node.alike-voters}
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: >-
           If you must keep the older version and have no such members, restore the backup created by the upgrade. For a
           standalone controller, follow `zlog rules show db-version-unsupported` instead.
@@ -398,8 +405,7 @@ diagnoses:
         impact: reset
         member: '{node}'
         if: {unknown: node.alike-voters}
-        risky: true # REVIEW
-        for: any
+        risky: true
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database

@@ -20,16 +20,18 @@ signatures:
       - The controller is shutting down.
       - A snapshot restore failed, in which case this message repeats after `failed to restore snapshot`.
     steps:
-      - repair: If the process exits within seconds, make sure that it restarts automatically.
+      - prevent: Make sure that the controller restarts automatically after it exits to load a snapshot.
       - repair: If the messages continue, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+      - check: In a cluster, check whether this member failed to restore a snapshot.
+        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        run-on: the controller's host
       - repair: >-
           If a cluster member logged `failed to restore snapshot`, or a restart does not help it, reset it and rejoin
           it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -58,17 +60,20 @@ signatures:
       - The path points to the wrong file, as shown by its size and `file <path>`.
     steps:
       - repair: Preserve the file.
+      - check: >-
+          Check that the configured path names the database and not another file. If it does, the database is corrupt.
       - repair: If the file belongs to one of several cluster members, reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: If this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
+        risky: true
       - repair: >-
           If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
         warning: all changes since the backup will be lost.
+        risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -107,17 +112,19 @@ signatures:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: If this is the cluster's only member, restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: >-
           If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
         warning: all changes since the backup will be lost.
+        risky: true
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -208,13 +215,13 @@ signatures:
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.
       - recipe: recipe-restore-alone
-      - repair: >-
-          Once the controller is running on the version you chose, delete the copies created by the failed startups.
+      - check: >-
+          Once the controller is running on the version you chose, list the copies that the failed startups created.
+      - repair: Delete the copies created by the failed startups.
         warning: do not delete any earlier copies. You need them to roll back.
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
-      In 2.0 and later, `ziti ops db get-db-version FILE` prints a file's schema version. Run it on a copy, because it
+      In 2.0 and later, `ziti ops db get-db-version <file>` prints a file's schema version. Run it on a copy, because it
       opens the file for writing.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     samples:
@@ -314,7 +321,7 @@ signatures:
       - check: Review the findings. Those ending in `true` are already fixed.
         command: ziti fabric db check-integrity-status
       - repair: Leave the data unchanged unless it causes a problem.
-      - check: If it does cause a problem, run the check in fix mode during a quiet period.
+      - repair: If it does cause a problem, run the check in fix mode during a quiet period.
         command: ziti fabric db start-check-integrity -f
         warning: >-
           fix mode copies the database, then deletes dangling references and blocks all writes while it runs. It

@@ -21,7 +21,8 @@ signatures:
       - repair: If the network is correct, register the CA.
         command: ziti edge create ca {.name|a name for the CA} {.certfile|the certificate file} --autoca --auth
         warning: anyone holding a certificate from this CA can then create an identity.
-      - confirm: Verify the CA, which is required before it can enroll devices.
+        risky: true
+      - repair: Verify the CA, which is required before it can enroll devices.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
     see-also: >-
       The client receives `ENROLLMENT_NO_VALID_CAS`. The controller does not log expired, used or unknown one-time
@@ -135,7 +136,7 @@ signatures:
     steps:
       - check: Read the `error` field and check that the cluster has a leader.
         for: not duplicate-value or could-not-read
-      - check: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - investigate: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
         for: could-not-read
       - check: Find the identity with the conflicting name or external ID.
@@ -247,12 +248,14 @@ signatures:
       - check: Confirm who the user is and whether they should have an identity.
       - repair: If they should, create the identity manually.
         command: ziti edge create identity {.name|a name for the identity} --external-id {.externalId|the external ID} -a {.attributes}
+        risky: true
       - repair: >-
           If all of the provider's users may enroll, enable it on the signer. Use `--enroll-to-token` for clients that
           do not store a certificate.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-to-cert
         versions: '>=1.8'
         warning: anyone with an account at the provider can then create an identity. This also clears the signer's tags.
+        risky: true
     see-also: The client receives `INVALID_ENROLLMENT_NOT_ALLOWED`.
 
   - id: enroll-token-auth-policy-forbids
@@ -273,7 +276,7 @@ signatures:
       - cause: >-
           The signer's enrollment auth policy, or `default` if none is set, does not allow certificates or this
           signer.
-        check: run `ziti edge list auth-policies 'id="ID"'`.
+        check: run `ziti edge list auth-policies 'id="<id>"'`.
         if: {text: [does not allow]}
       - id: could-not-read
         cause: The auth policy is missing, or the database could not be read.
@@ -284,28 +287,29 @@ signatures:
     steps:
       - check: Review the auth policy shown in the error.
         command: ziti edge list auth-policies 'id="{.policyid|the policy ID}"'
-      - repair: Assign the signer a suitable enrollment auth policy.
+      - repair: >-
+          If the provider's users should be able to enroll, assign the signer an enrollment auth policy that allows it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-auth-policy {.policy}
         versions: '>=1.8'
         warning: this policy applies to every identity that enrolls afterward. The signer's tags are cleared.
-        risky: true # REVIEW
+        risky: true
       - repair: To keep the current policy instead, allow certificates in it.
         command: ziti edge update auth-policy {.policy} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy, and clears its tags.
         for: not could-not-read or does-not-allow
-        risky: true # REVIEW
+        risky: true
       - repair: To keep the current policy instead, allow external JWTs in it.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed
         warning: >-
           this allows external JWTs for every identity with the policy, from any signer unless it lists some. It also
           clears its tags.
         for: not could-not-read or does-not-allow-cert
-        risky: true # REVIEW
+        risky: true
       - repair: Add the signer to the policy's allowed signers.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed-signers {.oldid|the old ID} --primary-ext-jwt-allowed-signers {.newid|the new ID}
         warning: this replaces the list and clears the policy's tags. Include every signer, or its users are locked out.
         for: limited
-        risky: true # REVIEW
+        risky: true
 
   - id: enroll-token-already-enrolled
     title: 'External JWT enrollment failed: identity already exists'
@@ -320,7 +324,7 @@ signatures:
     meaning: The user tried to enroll again, but an identity already has the logged external ID.
     causes:
       - cause: The user is setting up a second device or has reinstalled the client.
-        check: run `ziti edge list identities 'externalId="ID"'`.
+        check: run `ziti edge list identities 'externalId="<id>"'`.
     steps:
       - repair: Log in with the existing identity instead of enrolling.
         run-on: the device
@@ -426,11 +430,13 @@ signatures:
         check: read the `error` field.
     steps:
       - repair: Resolve the problem reported in the `error` field.
-      - check: Confirm that you can access the router's host, then retry.
+      - repair: Confirm that you can access the router's host, then retry.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
         warning: >-
           this invalidates the router's current certificate. The controller rejects its next connection until it
           enrolls with the new token.
+        risky: true
+        for: any
 
   - id: enroll-ca-succeeded
     title: Device enrolled with a third-party CA certificate

@@ -233,7 +233,8 @@ signatures:
       The controller retries indefinitely, backing off from 1 second to 5 minutes, and drops events once its small
       buffer fills. The `unable to dial amqp server` message can expose the broker's username and password in plain text.
     causes:
-      - cause: The broker is down, or its address is wrong.
+      - id: broker-down
+        cause: The broker is down, or its address is wrong.
         check: read the end of the error.
         if: {not-text: [service bus], state: connect-fails}
       - cause: The Service Bus `connectionString`, `topic` or `queue` is invalid.
@@ -244,16 +245,23 @@ signatures:
         check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
         if: {text: [error declaring queue]}
         confirmed-by: [PRECONDITION_FAILED]
-      - {id: unable-dial-amqp, if: {text: [unable to dial amqp server]}}
+      - {id: refused, if: {text: [connection refused]}}
+      - {id: password-logged, if: {text: [unable to dial amqp server at …@]}}
     steps:
-      - repair: Start the broker, or correct its address, credentials or queue settings and restart the controller.
-        run-on: at the broker or in the `events` configuration
+      - repair: Start the broker if it is down. The controller reconnects automatically within 5 minutes.
+        run-on: the broker's host
+        for: broker-down
+      - check: If the broker is running, compare its address and port with those in the `events` configuration.
+        for: broker-down
+      - repair: >-
+          If the broker's address, credentials or queue settings are wrong, correct them and restart the controller.
+        run-on: in the `events` configuration
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-        for: any
-      - repair: Restrict access to the log, which shows the broker password on every connection, then rotate it.
+        for: not refused
+      - prevent: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
-        for: unable-dial-amqp
+        for: [password-logged, any]
     see-also: On recovery, the controller logs `connected to` and the broker. The network is unaffected.
 
   - id: event-not-written

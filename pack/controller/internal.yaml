@@ -49,7 +49,7 @@ signatures:
     steps:
       - check: Check whether the requested change was applied, and retry it if not.
         for: panic-during-command
-      - repair: Save the log message, including any `backtrace`.
+      - investigate: Save the log message, including any `backtrace`.
       - prevent: Upgrade the controller. If it already runs the latest version, report the bug with that message.
         run-on: the controller's host
         warning: >-
@@ -266,9 +266,11 @@ signatures:
       - check: Check whether the process is still running. For a router, replace `controller` with `router`.
         command: '@status ziti-controller'
         run-on: the affected host
-      - repair: If it exited, start it.
+        for: stopped
+      - repair: If the process exited, start it.
         command: '@start ziti-controller'
         run-on: the affected host
+        for: stopped
       - prevent: Report the message to OpenZiti with the version and any stack trace that follows it.
     samples:
       match:
@@ -294,7 +296,7 @@ signatures:
       The operation in the message failed or continued without the record. A single message is expected if the record
       was just deleted, or during a shutdown or snapshot restore.
     steps:
-      - check: >-
+      - investigate: >-
           If the message recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     samples:
@@ -314,12 +316,13 @@ signatures:
     steps:
       - repair: Resolve the problem in the `error` field, such as a full disk.
         run-on: the controller's host
+      - check: In a cluster, log in to this member and to another, and compare their data.
+        command: ziti edge list identities 'true limit none'
       - repair: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"error":"database not open","level":"error","msg":"failed to set index after restore","time":"2026-11-22T19:35:05.123Z"}'

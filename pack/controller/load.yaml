@@ -79,17 +79,16 @@ signatures:
       - check: Check the host's load and disk.
         command: uptime; vmstat 1 5; df -h
         run-on: the controller's host
-      - repair: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
+      - check: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
         command: '@cluster list'
         run-on: the controller's host
-        risky: true # REVIEW
       - check: If only authentication fails, test the identity provider's JWKS endpoint.
         command: '@curl -v {.jwksendpoint|the JWKS endpoint}'
         run-on: the controller's host
-      - repair: Capture a stack dump for a bug report.
+      - check: Capture a stack dump for a bug report.
         command: '@agent stack --app-type controller > /var/tmp/stack.txt'
         run-on: the controller's host
-      - repair: Stop scripts that request very large lists, or add CPUs to the host.
+      - prevent: Stop scripts that request very large lists, or add CPUs to the host.
     see-also: The client receives the code `TIMEOUT`, but the controller may still complete the request.
     samples:
       match:
@@ -227,7 +226,7 @@ diagnoses:
     summary: '{node} rejected data model updates because its queue was full, and logged {rejected.count} such errors.'
     cause: Clients are writing faster than Raft can commit, because of a bulk job or a slow disk or quorum.
     remedy:
-      - check: Check the disk latency, and reduce the clients' write rate.
+      - investigate: Check the disk latency, and reduce the clients' write rate.
         command: iostat -x 5 3
         run-on: the leader
       - repair: >-

@@ -24,10 +24,10 @@ signatures:
       wherever the log is sent.
     causes:
       - cause: The file contains both a certificate and a private key.
-        check: run `grep -c "PRIVATE KEY" FILE`.
+        check: run `grep -c "PRIVATE KEY" <file>`.
         confirmed-by: [PRIVATE KEY]
       - cause: The CA bundle contains a server or client certificate.
-        check: run `openssl storeutl -noout -text -certs FILE | grep -E "Subject:|CA:"`.
+        check: run `openssl storeutl -noout -text -certs <file> | grep -E "Subject:|CA:"`.
         if: {text: [not a CA]}
     steps:
       - check: Check each CA file for a private key. An extra certificate can stay.
@@ -69,7 +69,7 @@ signatures:
       queue. It repeats continuously, flooding the log and consuming a CPU core.
     causes:
       - cause: The disk is full or read-only.
-        check: run `df -h DIR` and `findmnt -T DATABASE`.
+        check: run `df -h <dir>` and `findmnt -T <database>`.
         confirmed-by: [no space left on device, read-only file system]
       - cause: The database is corrupt.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
@@ -82,7 +82,7 @@ signatures:
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds, but existing connections stay up.
         impact: stop
-      - check: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - investigate: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     see-also: Other writes fail at about the same time.
 
@@ -109,7 +109,7 @@ signatures:
       - cause: The database is corrupt.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - check: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
+      - investigate: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
     samples:
       match:
@@ -226,7 +226,7 @@ signatures:
       - check: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
         command: sudo ls -l {.datadir|the directory of the database}
         run-on: the controller's host
-      - check: Run a read-only integrity check.
+      - investigate: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - repair: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
@@ -258,7 +258,8 @@ signatures:
       - cause: An earlier version or a database repair left inconsistent data.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - check: Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
+      - investigate: >-
+          Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - repair: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
@@ -285,7 +286,7 @@ signatures:
       The controller, router or tunneler will not respond to `ziti agent` until it restarts. Nothing else is affected.
     causes:
       - cause: The process ran out of file descriptors.
-        check: run `ls /proc/PID/fd | wc -l`.
+        check: run `ls /proc/<pid>/fd | wc -l`.
         confirmed-by: [too many open files]
     steps:
       - repair: Restart the process during a quiet period. For a router, replace `controller` with `router`.
@@ -320,7 +321,7 @@ signatures:
       - cause: The display name (`-n`) has an invalid length, or the passwords did not match.
         if: {text: [or more characters, or less characters, passwords did not match]}
       - cause: The command cannot prompt because it has no terminal, as in a script or container.
-        check: it succeeds with `-u USER -p PASSWORD`.
+        check: it succeeds with `-u <user> -p <password>`.
         confirmed-by: [from shell]
       - cause: The configuration file is missing or invalid, as the `error` field shows.
         if: {text: [could not read configuration file]}
@@ -372,7 +373,7 @@ signatures:
       - cause: An earlier quickstart is using port 1280 or 3022.
         check: run `ss -ltnp`.
       - cause: The address does not resolve to this host.
-        check: run `getent hosts ADDRESS`.
+        check: run `getent hosts <address>`.
         if: {state: dns-fails}
       - cause: The `--home` directory was created with different addresses or by another version.
         check: list the directory's contents.
@@ -451,7 +452,7 @@ signatures:
       - cause: The log consumer is slow, such as a pipe, busy journal or remote log driver.
         check: run `journalctl --disk-usage` and review the log service's load.
       - cause: The log level is `debug` or `trace`.
-        check: the drops stop after `ziti agent set-log-level info --pid PID`.
+        check: the drops stop after `ziti agent set-log-level info --pid <pid>`.
     steps:
       - repair: Free space on the log's disk, or restart the program that reads the log.
         for: downstream-handler-error
@@ -490,7 +491,7 @@ signatures:
       - cause: The database is closed or corrupt.
         check: read the `cause` field.
     steps:
-      - check: >-
+      - investigate: >-
           If the error recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
 
@@ -589,7 +590,7 @@ signatures:
     meaning: The network is running. A node without a log file logs only to the terminal.
     causes:
       - cause: Another user owns the directory, usually because of an earlier run with sudo.
-        check: run `ls -l DIR`.
+        check: run `ls -l <dir>`.
         confirmed-by: [permission denied]
       - {id: failed-remove-router, if: {text: [failed to remove router JWT]}}
     steps:
@@ -601,7 +602,7 @@ signatures:
           enroll with it again.
         run-on: in that directory
         for: failed-remove-router
-        risky: true # REVIEW
+        risky: true
 
   - id: settings-replaced-by-limits
     title: Controller overrode an invalid configuration value

@@ -78,7 +78,7 @@ signatures:
         check: run `grep -nE "^(db|cluster|raft):" /var/lib/ziti-controller/config.yml`.
         confirmed-by: ['realpath: missing operand']
       - cause: The database file named in the error is missing or owned by another user.
-        check: run `ls -l FILE`.
+        check: run `ls -l <file>`.
         if: {not-text: ['realpath: missing operand']}
     steps:
       - check: Check whether the configuration is clustered or standalone.
@@ -105,7 +105,7 @@ signatures:
         run-on: the controller's host
       - repair: >-
           If you disable the check, certificates are no longer renewed automatically. Track their expiration and renew
-          them with `--spiffe-id controller/NODE_ID`.
+          them with `--spiffe-id controller/<node-id>`.
         command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
         run-on: the controller's host
 
@@ -206,7 +206,7 @@ signatures:
         check: run `docker compose config`, or review the file passed to `bootstrap.bash`.
         if: {not-text: [something went wrong]}
       - cause: A joining controller was not given the first controller's root CA certificate and key.
-        check: run `ls DIR/root/certs DIR/root/keys`.
+        check: run `ls <dir>/root/certs <dir>/root/keys`.
         confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
     steps:
       - repair: Fix the preceding error, then rerun the script.

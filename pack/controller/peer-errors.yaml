@@ -74,15 +74,14 @@ signatures:
       - check: Determine which cluster has the data you want to keep, and leave that cluster unchanged.
         command: ziti edge list identities
         run-on: each controller in turn
-      - repair: Back up the other controller's database and review it for anything you need.
+      - check: Back up the other controller's database and review it for anything you need.
         command: '@controller snapshot-db'
         run-on: the controller whose data can be discarded, as root
         warning: anything that exists only on this controller will be lost when you reset it.
       - repair: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
         command: zlog rules show recipe-rejoin-node
         warning: a reset discards anything that exists only on that controller.
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
@@ -123,7 +122,7 @@ signatures:
         check: look at the Connected column in `ziti agent cluster list`.
         if: {state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
-        check: run `nc -vz HOST PORT`.
+        check: run `nc -vz <host> <port>`.
         if: {state: connect-fails}
       - cause: The controllers reject each other's certificates or belong to different clusters.
         check: look for earlier messages with the same address or `peerId`.
@@ -135,11 +134,15 @@ signatures:
         command: '@start ziti-controller'
         run-on: the other host
         for: connect-fails
+      - check: If the peer does not return, find out whether it is permanently lost, and check that there is a leader.
+        command: '@cluster list'
+        run-on: any member, as root
       - repair: If the peer is permanently lost and the cluster has a leader, remove it.
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
         warning: >-
           copy the ID from the member list, because a wrong ID removes a healthy member.
+        risky: true
 
   - id: advertise-address-updating
     title: Controller is updating its address in the Raft configuration
@@ -262,7 +265,7 @@ signatures:
         check: all other controllers log failures for the same `address`.
         if: {state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
-        check: run `nc -vz HOST PORT` on this host.
+        check: run `nc -vz <host> <port>` on this host.
         if: {state: connect-fails}
       - cause: The cluster still lists a member that no longer exists.
         check: run `ziti agent cluster list`.
@@ -276,6 +279,7 @@ signatures:
         run-on: any member, as root
         warning: >-
           copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member.
+        risky: true
     see-also: >-
       The controller logs `successfully connected to peer` on recovery. Run `ziti fabric inspect ctrl-peer-dialer` for
       the current state.
@@ -342,7 +346,7 @@ signatures:
       - check: Compare the controllers' versions.
         command: ziti version
         run-on: each controller's host
-      - prevent: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
+      - repair: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
 
   - id: router-on-blank-controller

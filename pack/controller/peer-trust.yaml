@@ -110,7 +110,7 @@ signatures:
         warning: its routers and clients must fail over or wait during the restart.
         impact: stop
         member: '{.another}'
-      - check: >-
+      - repair: >-
           If the CAs differ, find the controller that does not use the cluster's CA. Add the cluster's root to its
           `identity.ca`, and reissue its certificates from the cluster's CA instead of the old one.
         command: zlog rules show recipe-controller-certificate

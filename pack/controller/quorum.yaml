@@ -106,12 +106,13 @@ signatures:
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
+      - check: Check whether enough voters have returned to elect a leader.
+        command: '@cluster list'
+        run-on: any running member, as root
       - repair: "If the missing voters are permanently lost, recover the cluster:"
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-recover-without-quorum
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -173,11 +174,13 @@ signatures:
         command: '@cluster list'
         run-on: each controller, as root
       - repair: Restart the missing voters.
-      - repair: If they are permanently lost, recover the cluster.
+      - check: Check whether enough voters have returned to elect a leader.
+        command: '@cluster list'
+        run-on: any running member, as root
+      - repair: If the missing voters are permanently lost, recover the cluster.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached the surviving members will be lost.
-        risky: true # REVIEW
-        for: any
+        risky: true
     harmless:
       - {restart: 1m}
     samples:
@@ -200,38 +203,44 @@ diagnoses:
     causes:
       - {id: not-parsed, if: {text: [not parsed]}}
     remedy:
-      - repair: Start the controller, which restores quorum.
+      - restore: Start the controller, which restores quorum.
         command: '@start ziti-controller'
         run-on: '{loss.start}'
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
         if: {known: loss.start}
         for: not not-parsed
-      - repair: Start the controller. Quorum also needs one of the unreachable voters.
+      - restore: Start the controller. Quorum also needs one of the unreachable voters.
         command: '@start ziti-controller'
         run-on: '{loss.start-first}'
         if: {known: loss.start-first}
         for: not not-parsed
-      - repair: Start the controller, so that the cluster can tolerate another failure.
+      - restore: Start the controller, so that the cluster can tolerate another failure.
         command: '@start ziti-controller'
         run-on: '{loss.start-later}'
         if: {known: loss.start-later}
         for: not not-parsed
-      - check: Check that the host is up and that the controller is running, and start it if it is not.
-        command: '@status ziti-controller'
+      - restore: If the host is down or the controller is not running, start it.
+        command: '@start ziti-controller'
         run-on: '{loss.unreachable}'
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
         if: {known: loss.unreachable, unknown: loss.start}
         for: [not not-parsed, stopped]
-      - repair: If it is running, open the control port between the hosts, and test it.
+      - check: >-
+          If the controller on {loss.unreachable} is running, test its control port, which a firewall or route may
+          block.
         command: '@test-port {loss.address.host|the hostname} {loss.address.port|the port}'
         run-on: '{node}'
         if: {known: loss.unreachable, unknown: loss.start}
         for: not not-parsed
-        risky: true # REVIEW
       - repair: >-
           Bring back {loss.spare}, so that the cluster can tolerate another failure. If a member is gone for good, remove
           it once there is a leader.
         if: {known: loss.spare}
+        for: not not-parsed
+      - check: Check whether enough voters have returned to elect a leader.
+        command: '@cluster list'
+        run-on: '{node}, as root'
+        if: {unknown: [loss.merely-stopped, loss.one-sided]}
         for: not not-parsed
       - repair: >-
           If too few voters can be brought back, recover from the member with the newest data. The procedure starts with
@@ -240,13 +249,13 @@ diagnoses:
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
         if: {unknown: [loss.merely-stopped, loss.one-sided]}
-        for: [not not-parsed, any]
-        risky: true # REVIEW
+        for: not not-parsed
+        risky: true
       - repair: To get a leader, rebuild the cluster from {node}.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached {node} will be lost. Never restart the other members with their old data.
         for: not-parsed
-        risky: true # REVIEW
+        risky: true
       - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: '{loss.members}'
@@ -304,42 +313,38 @@ diagnoses:
     causes:
       - {id: restart-required, if: {text: [restart required]}}
     remedy:
-      - repair: Unless it is meant to stay down, start the controller.
+      - restore: Unless it is meant to stay down, start the controller.
         command: '@start ziti-controller'
         run-on: '{away.start}'
         if: {known: away.start}
-      - repair: >-
+      - prevent: >-
           Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
           controller exits with status 0 to load a snapshot.
         run-on: '{away.member}'
         for: restart-required
-      - check: Check that the host is up and that the controller is running.
-        command: '@status ziti-controller'
+      - restore: If the host is down or the controller is not running, start it.
+        command: '@start ziti-controller'
         run-on: '{away.unreachable}'
         if: {known: away.unreachable}
         for: stopped
-      - repair: If it is running, open the control port between the hosts, and test it.
+      - check: >-
+          If the controller on {away.unreachable} is running, test its control port, which a firewall or route may
+          block.
         command: '@test-port {away.address.host|the hostname} {away.address.port|the port}'
         run-on: '{away.witness}'
         if: {known: away.unreachable}
-        risky: true # REVIEW
       - repair: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
         command: '@cluster remove {away.id|the listed ID}'
         run-on: the leader, as root
         warning: if it starts again, it keeps requesting votes until it is stopped or added back.
         impact: remove
         member: '{away.member}'
-        for: not restart-required
-        risky: true # REVIEW
+        for: [not restart-required, any]
+        risky: true
       - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: '{away.member}'
         for: [not restart-required, resolved]
-      - prevent: >-
-          Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
-          controller exits with status 0 to load a snapshot.
-        run-on: '{away.member}'
-        for: [restart-required, resolved]
     confirm:
       - command: '@cluster list'
         expect: CONNECTED false for the missing member, when run on the leader

@@ -47,13 +47,16 @@ signatures:
         replication` for it and never contacts it again.
       - A newly started or added non-voter is waiting out a leader change, in which case the voters log an election.
     steps:
+      - check: Check whether this controller is still a member.
+        command: '@cluster list'
+        run-on: the leader, as root
       - repair: If this controller was removed, stop it. No action is needed if a leader returns.
+        risky: true
       - repair: To reuse this controller after its removal, reset it and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
@@ -110,12 +113,12 @@ signatures:
         command: '@cluster list'
         run-on: the leader, as root
       - repair: If this controller was removed, stop it.
+        risky: true
       - repair: To reuse this controller after its removal, reset it and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
@@ -314,11 +317,11 @@ signatures:
         command: '@cluster list'
         run-on: the leader, as root
       - repair: Stop the requester only if it is not listed.
+        risky: true
       - repair: To reuse a requester that is not listed, reset it and add it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on the requester will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:

@@ -31,7 +31,7 @@ signatures:
       - repair: If the peer's history has diverged, reset the peer and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
+        risky: true
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"warning","msg":"appendEntries rejected, sending older logs","next":1,"peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.1.2:6262"},"time":"2026-11-22T19:45:00.395Z"}'
@@ -58,12 +58,16 @@ signatures:
         and applied entries are deleted.
       - A member's data directory was restored from backup, in which case its term or index went backward at a restart.
     steps:
+      - check: >-
+          Check whether a `clearing log suffix` message follows, with `from` at or below an index that was already
+          applied.
+        command: '@log ziti-controller | grep ''clearing log suffix'''
+        run-on: the controller's host
       - repair: If applied entries were deleted, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -92,7 +96,7 @@ signatures:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
+        risky: true
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -144,11 +148,14 @@ signatures:
         if: {not-text: [log not found]}
     steps:
       - check: Check the disk. Do not try to repair the file.
+      - check: Check that the other members have a leader.
+        command: '@cluster list'
+        run-on: another member, as root
       - repair: If the other members have a leader, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
+        risky: true
     samples:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
@@ -177,13 +184,15 @@ signatures:
         The newly added controller had bootstrapped its own cluster, if this comes within a second of `updating
         configuration`.
     steps:
+      - check: If the peer was just added, check whether it had led a cluster of its own before that.
+        command: '@log ziti-controller | grep ''entering leader state'''
+        run-on: the peer's host
       - repair: >-
           If the peer had bootstrapped its own cluster and its data is not needed, reset the peer and rejoin it. A
           leader change needs no action.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the peer will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -347,15 +356,14 @@ signatures:
       - A leader already lists this controller as a member and has contacted it, so it should join instead.
       - Part of an old data directory remains, or `raft.db` was replaced.
     steps:
-      - repair: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
+      - check: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
         command: '@cluster list'
         run-on: a member, as root
       - repair: If it should join an existing cluster and holds unneeded data from an old installation, reset it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (failed to bootstrap cluster (bootstrap only works on new clusters)))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'

@@ -60,11 +60,13 @@ signatures:
       - repair: Depending on the error, start the follower, free its disk space or fix the network.
         warning: >-
           do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.
+      - check: Check whether the follower keeps failing to restore the snapshot.
+        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        run-on: the follower's host
       - repair: If the follower receives the whole snapshot but keeps failing to restore it, reset and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the follower will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'
@@ -123,13 +125,13 @@ signatures:
         The restore never completes, a known problem in 1.1, if the controller exits after this message at every
         startup.
     steps:
-      - repair: Make sure that the controller restarts automatically after exit status 0.
+      - prevent: Make sure that the controller restarts automatically after exit status 0.
+      - check: Check whether the controller exits after this message at every startup.
       - repair: If this controller keeps looping, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:10:59.922Z"}'

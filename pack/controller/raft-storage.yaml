@@ -94,12 +94,14 @@ signatures:
       - repair: Free disk space or repair the volume.
       - repair: Restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+      - check: If the errors continue on a healthy disk, check whether the log reports that `raft.db` is corrupt.
+        command: '@log-last ziti-controller 50'
+        run-on: the controller's host
       - repair: If `raft.db` is corrupt, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -126,12 +128,14 @@ signatures:
       - repair: Free disk space or repair the volume.
       - repair: Restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+      - check: If the errors continue on a healthy disk, check whether the log reports that `raft.db` is corrupt.
+        command: '@log-last ziti-controller 50'
+        run-on: the controller's host
       - repair: If `raft.db` is corrupt, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'
@@ -162,12 +166,13 @@ signatures:
           If this controller is a follower, fix its disk space or permissions and let the leader resend the snapshot.
         warning: do not restart it first, or it will permanently miss changes.
       - repair: If it is the leader, transfer leadership or wait for its next snapshot. Its database is unaffected.
-      - repair: If it is a follower that has restarted or does not catch up, reset it and rejoin it.
+      - check: >-
+          Check whether the controller has restarted since the failure, and whether it has logged `restored snapshot`.
+      - repair: If the controller is a follower that has restarted or does not catch up, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -195,12 +200,14 @@ signatures:
       - repair: >-
           If this controller is the leader, transfer leadership or wait for the next snapshot to replace the corrupt
           one.
-      - repair: If it is a follower and keeps logging this, reset it and rejoin it.
+      - check: Check whether the message keeps appearing, and that another member leads.
+        command: '@cluster list'
+        run-on: another member, as root
+      - repair: If this controller is a follower and keeps logging this, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"computed":"3b1f9a20","file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Open","level":"error","msg":"CRC checksum failed","stored":"9f00e1aa","time":"2026-11-22T20:12:01.902Z"}'

@@ -89,7 +89,7 @@ signatures:
       - cause: >-
           The router reverted to a certificate from before its last renewal, through a restored backup or a container
           without a persistent volume.
-        check: run `openssl x509 -noout -fingerprint -sha1 -dates -in FILE` on the router's certificate.
+        check: run `openssl x509 -noout -fingerprint -sha1 -dates -in <file>` on the router's certificate.
       - cause: Two hosts share the router ID, and only one has the renewed certificate.
         check: '`ziti edge list edge-routers` shows the router online while the rejections continue.'
       - cause: The controller's database was restored from a backup that predates the renewal.
@@ -109,12 +109,14 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: the restart drops connections through the router.
+      - check: Check whether the router has connected.
+        command: ziti fabric list routers 'id="{routerId}"'
       - repair: >-
-          If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
+          If the router is still offline and the certificate is lost, create a re-enrollment JWT. The router keeps its
+          ID, policies and terminators.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
         warning: this invalidates all of the router's earlier certificates.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: Back up the router's directory, including its certificates and key.
         command: '@back-up-router'
         run-on: the router's host
@@ -157,14 +159,14 @@ signatures:
     causes:
       - cause: The JWT from `ziti edge re-enroll edge-router` has not been used.
         check: >-
-          `ziti edge list edge-routers 'id="ROUTERID"' -j` shows `isVerified` as false and an `enrollmentExpiresAt`
+          `ziti edge list edge-routers 'id="<router-id>"' -j` shows `isVerified` as false and an `enrollmentExpiresAt`
           time.
         confirmed-by: [router enrollment incomplete]
     steps:
       - repair: If that JWT is lost or expired, create a new one.
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
         warning: a wrong ID locks out a working router.
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: Back up the router's directory, and enroll the router with the JWT.
         command: '@back-up-router && @enroll-router {.jwt|the absolute path of the JWT}'
@@ -199,11 +201,11 @@ signatures:
     causes:
       - An administrator disabled the router.
     steps:
+      - investigate: Find out who disabled the router and why.
       - repair: If the router should be in service, enable it.
         command: ziti fabric update router {.router} --disabled=false
         warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'

@@ -48,7 +48,7 @@ signatures:
       - cause: >-
           The config type is missing from the database, so clients receive the config under an ID they do not
           recognize.
-        check: the message shows an ID, and `ziti edge list config-types 'id="ID"'` returns nothing.
+        check: the message shows an ID, and `ziti edge list config-types 'id="<id>"'` returns nothing.
     steps:
       - repair: If the message shows a type name such as `host.v1`, ignore it.
       - check: If the message shows an ID, check whether that config type exists.
@@ -108,7 +108,7 @@ signatures:
         command: '@restore-owner ziti-router && @restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-      - repair: Stream entity change events to identify who makes future changes.
+      - prevent: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
     see-also: The controller rejects each of the router's reconnect attempts.
 
@@ -128,12 +128,13 @@ signatures:
     meaning: The router's `disabled` flag was set, so the controller disconnected it.
     causes:
       - cause: An administrator disabled the router.
-        check: run `ziti edge list edge-routers 'id="ID"' -j`.
+        check: run `ziti edge list edge-routers 'id="<id>"' -j`.
     steps:
       - investigate: Find out who disabled the router and why.
       - repair: If the change was a mistake, enable the router. It reconnects automatically.
         command: ziti fabric update router {routerId} --disabled=false
-        risky: true # REVIEW
+        risky: true
+        warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
 
   - id: tunneling-router-without-identity
     title: Tunneler-enabled router is missing its identity
@@ -148,7 +149,7 @@ signatures:
       services.
     causes:
       - cause: The identity was deleted from the database.
-        check: run `ziti edge list identities 'id="ROUTERID"'`.
+        check: run `ziti edge list identities 'id="<router-id>"'`.
     steps:
       - check: Find the tunneler-enabled router that has no identity with the same ID.
         command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'type="Router" limit none'
@@ -157,6 +158,7 @@ signatures:
       - repair: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
         warning: on a router that has its identity, this deletes the identity's attributes and policy references.
+        risky: true
       - repair: Restore the identity's role attributes and its direct policy references.
         command: ziti edge update identity {.routername|the router name} -a {.attributes}
       - repair: Restart the router at a quiet time. It keeps serving other clients until then.

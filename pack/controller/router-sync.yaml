@@ -85,7 +85,7 @@ signatures:
       - cause: A controller bug was triggered, often by one router's data or version.
         check: read the runtime error and stack trace in the message.
     steps:
-      - repair: Save the error and stack trace for a bug report.
+      - investigate: Save the error and stack trace for a bug report.
         run-on: the controller's host
       - repair: Restart the router at a quiet time to force a full sync.
         command: '@restart ziti-router'
@@ -194,7 +194,7 @@ signatures:
         run-on: the controller's host
         warning: >-
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
-          authentication and new connections, so restart one controller at a time.
+          authentication and new connections, so in a cluster, restart one controller at a time.
         impact: stop
       - check: Once the controller is correct, validate the routers and resync those that differ.
         command: zlog rules show router-rules-not-sent
@@ -347,7 +347,7 @@ signatures:
           If so, re-enroll that router as described in `zlog rules show router-fp-mismatch`. Otherwise, the router
           retries the renewal automatically.
         warning: re-enrolling invalidates the router's certificates, so confirm that you have the right router.
-        risky: true # REVIEW
+        risky: true
     samples:
       match: ['{"level":"error","msg":"could not send enrollment verification response, channel error: channel closed","time":"2026-04-02T08:00:00.000Z"}']
 
@@ -423,7 +423,7 @@ signatures:
       - cause: The database is closed, as during a snapshot install, or is failing.
         check: read `error` and the controller's other errors.
     steps:
-      - check: Find the first database error in the log, and fix its cause.
+      - investigate: Find the first database error in the log, and fix its cause.
         command: '@log-recent ziti-controller 1h'
         run-on: the controller's host
 

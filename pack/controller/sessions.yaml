@@ -104,19 +104,20 @@ signatures:
       and loses access to those services.
     causes:
       - cause: The client reports a two-part version or one with leading zeros, such as `22.04.1`.
-        check: compare the logged version with `os` in `GET /edge/management/v1/identities/ID/posture-data`.
+        check: compare the logged version with `os` in `GET /edge/management/v1/identities/<id>/posture-data`.
     steps:
       - check: Find the identities that report the logged version. For Go SDK clients, read their posture data instead.
         command: ziti edge list identities -j 'limit none' | jq -r '.data[] | select(.envInfo.osRelease=="{.version}") | .name'
-      - repair: Create a separate service policy for those devices with a different posture check.
+      - repair: >-
+          If those devices should have access, create a separate service policy for them with a different posture check.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services|a role attribute of the services}' --identity-roles '#{.devices|a role attribute of only those identities}' --posture-check-roles '@{.check|the name of that posture check}'
         warning: >-
           those devices then bypass the original policy's checks. Do not remove the version from the existing check,
           which would allow any version on every device it covers.
-        risky: true # REVIEW
+        risky: true
     see-also: >-
       The message names no device and repeats for the life of the session. Ordinary posture failures are not logged;
-      see `GET …/identities/ID/failed-service-requests`. Routers evaluate posture for OIDC clients.
+      see `GET …/identities/<id>/failed-service-requests`. Routers evaluate posture for OIDC clients.
 
   - id: posture-check-version-wrong
     title: OS posture check has an invalid version constraint
@@ -194,7 +195,7 @@ signatures:
       - cause: The database is closed or unreadable.
         check: read `error` or the end of the message.
     steps:
-      - check: Find the first database error in the log, and fix its cause.
+      - investigate: Find the first database error in the log, and fix its cause.
         command: '@log-recent ziti-controller 1h'
         run-on: the controller's host
       - repair: Submit a new TOTP code.
@@ -232,7 +233,7 @@ signatures:
         warning: >-
           update the policies first, or they will admit devices that fail the check. Do not PATCH only `semantic`: that
           clears the process list, and an empty `AllOf` always passes.
-        risky: true # REVIEW
+        risky: true
 
   - id: mfa-code-malformed
     title: TOTP code is malformed

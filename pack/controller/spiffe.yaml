@@ -38,7 +38,7 @@ signatures:
       - {msg: controller cert must have Subject Alternative Name URI of form}
     capture: [error]
     meaning: >-
-      A clustered controller takes its ID from a `spiffe://DOMAIN/controller/NODE_ID` URI SAN in its server
+      A clustered controller takes its ID from a `spiffe://<domain>/controller/<node-id>` URI SAN in its server
       certificate, and exits without one.
     causes:
       - cause: The certificate was reissued without the SPIFFE ID.

@@ -43,13 +43,14 @@ signatures:
           if the other members have no leader, this controller may hold the newest data. Follow
           `zlog rules show recipe-recover-without-quorum` instead of resetting it.
         impact: stop
+      - check: If `raft.db` is corrupt, check that the other members have a leader.
+        command: '@cluster list'
+        run-on: another member, as root
       - repair: >-
           If `raft.db` is corrupt and the other members have a leader, reset this controller and rejoin it:
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-rejoin-node
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: If another controller process holds the files open, startup hangs without a message.
 
   - id: upgrade-backup-failed
@@ -65,9 +66,9 @@ signatures:
       failed, so it exited with the database unchanged. On a full disk, each restart leaves another partial copy.
     causes:
       - cause: The disk has no room for a second copy of the database.
-        check: compare `df -h DIR` with `ls -lh DATABASE`.
+        check: compare `df -h <dir>` with `ls -lh <database>`.
       - cause: The service user cannot write to the database directory.
-        check: run `ls -ld DIR`.
+        check: run `ls -ld <dir>`.
     steps:
       - repair: Stop the service so that it creates no more partial copies.
         command: '@stop ziti-controller'
@@ -82,7 +83,7 @@ signatures:
         warning: >-
           do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
           database.
-        risky: true # REVIEW
+        risky: true
       - repair: Start the controller to retry the backup and migration.
         command: '@start ziti-controller'
         run-on: the controller's host
@@ -118,18 +119,16 @@ signatures:
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
-      - repair: >-
+      - check: >-
           Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
         command: "@log-follow ziti-controller | grep 'restored snapshot'"
         run-on: this controller's host
       - repair: >-
           If that message does not appear or the controller restarted before it, reset and rejoin the controller:
         warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-rejoin-node
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: restore-swap-failed
     title: Controller could not replace its database with a restored backup
@@ -199,14 +198,15 @@ signatures:
       - repair: Back up the entire data directory.
         command: sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: this controller's host
+      - check: Check whether the cluster has other members, and whether they have a leader.
+        command: '@cluster list'
+        run-on: another member, as root
       - repair: >-
           If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
           again until it has been removed:
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-rejoin-node
-        risky: true # REVIEW
-        for: any
+        risky: true
       - repair: If this is the only member, recover the database from the newest Raft snapshot instead.
         command: zlog rules show recipe-model-from-snapshot
         warning: >-
@@ -255,7 +255,7 @@ signatures:
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
       - prevent: Report the message and stack trace at https://github.com/openziti/ziti/issues.
-      - investigate: >-
+      - check: >-
           Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
         command: "@log ziti-controller | grep 'Migrated'"
         run-on: the controller's host

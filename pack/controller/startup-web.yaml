@@ -78,7 +78,7 @@ signatures:
           database.
       - repair: >-
           Check the log for `Unsupported edge datastore version`. If it appears, stop the controller, move the database
-          file aside, copy its snapshot `FILE-YYYYMMDD-HHMMSS` into its place with `cp -a`, and start the controller.
+          file aside, copy its snapshot `<file>-YYYYMMDD-HHMMSS` into its place with `cp -a`, and start the controller.
         run-on: the controller's host
         warning: >-
           use the snapshot logged just before this upgrade's `Migrated` message. Older ones lose the changes made
@@ -109,7 +109,7 @@ signatures:
     causes:
       - id: address-already-in
         cause: Another process, often a second controller, is using the port.
-        check: find the process with `sudo ss -ltnp 'sport = :1280'` and its service with `systemctl status PID`.
+        check: find the process with `sudo ss -ltnp 'sport = :1280'` and its service with `systemctl status <pid>`.
         if: {text: [address already in use]}
       - cause: >-
           Two of the controller's own listeners use the port with different addresses, such as `0.0.0.0:1280` and
@@ -121,7 +121,8 @@ signatures:
       - cause: The `interface` address does not belong to this host.
         check: run `ip addr`.
         confirmed-by: [cannot assign requested address]
-      - cause: The service lacks permission to bind a port below 1024.
+      - id: permission-denied
+        cause: The service lacks permission to bind a port below 1024.
         check: run `systemctl show ziti-controller -p AmbientCapabilities`.
         if: {text: [permission denied]}
       - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
@@ -129,10 +130,12 @@ signatures:
       - check: Find the process listening on the `interface` port, usually 1280.
         command: '@show-port {.port}'
         run-on: the controller's host
+        for: not permission-denied or cannot-assign-requested
       - check: If it is another controller, determine which one has the correct config and data before stopping either.
         command: '@status {.pid|the process ID}'
         run-on: the controller's host
         warning: stopping the wrong controller takes down the working network.
+        for: not permission-denied or cannot-assign-requested
       - repair: >-
           If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
           panic is only a side effect.
@@ -140,13 +143,14 @@ signatures:
         run-on: the controller's host
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
+        for: not permission-denied
       - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
         run-on: the controller's host
         warning: any other listeners of this controller are unavailable during the restart.
         impact: stop
-        for: [not address-already-in or cannot-assign-requested, any]
-        risky: true # REVIEW
+        for: permission-denied
+        risky: true
     see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
       starting server NAME: error listening: …` and keep running without that API.
@@ -169,7 +173,7 @@ signatures:
       - repair: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit {unit,.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
@@ -402,9 +406,9 @@ signatures:
     meaning: 'The controller or router requires `v: 3` in its config file and panics at startup without it.'
     causes:
       - cause: The file is truncated or not a config file, such as an identity or values file.
-        check: run `head FILE`.
+        check: run `head <file>`.
       - cause: 'The `v: 3` line was removed, indented or set to another number.'
-        check: run `grep -n "v:" FILE`.
+        check: run `grep -n "v:" <file>`.
     steps:
       - check: Inspect the start of the file.
         command: head {.file|the configuration file}
@@ -432,7 +436,7 @@ signatures:
       - cause: The path is wrong, or is relative to a different working directory.
         check: see the paths under `signingCert`. The Linux package runs in /var/lib/ziti-controller.
       - cause: The service user cannot read the file.
-        check: run `ls -l FILE` and `namei -l FILE`.
+        check: run `ls -l <file>` and `namei -l <file>`.
         confirmed-by: [permission denied]
       - cause: The path has a `file:` or `pem:` prefix, which `cert` and `ca` do not support.
         check: look for the prefix under `signingCert`.

@@ -55,11 +55,12 @@ signatures:
       - repair: >-
           If they differ, pair each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and
           restart the process.
+      - check: >-
+          If the certificate matches neither configured key, compare it with the other keys on the host and in backups.
       - repair: If no key matches, reissue the controller's certificate. For a router or an identity, re-enroll instead.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
-        risky: true # REVIEW
-        for: any
+        risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -201,7 +202,7 @@ diagnoses:
       - repair: If it is expired or missing a SAN, reissue it. For a router, re-enroll instead.
         command: zlog rules show recipe-controller-certificate
         warning: do not change the CA; every router and client would need re-enrollment.
-        risky: true # REVIEW
+        risky: true
       - check: If the certificate is valid, read the log of a client whose address appears in `remote`.
     confirm:
       - command: ziti edge login

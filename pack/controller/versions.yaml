@@ -104,11 +104,13 @@ signatures:
       - One controller runs a version before 1.2.1, as the `VERSION` column of `ziti agent cluster list` shows.
     steps:
       - prevent: Upgrade the older controller to the newest version in the cluster.
+      - check: A few minutes after the upgrade, check that the controller is connected.
+        command: '@cluster list'
+        run-on: the leader, as root
       - repair: If the upgraded controller still does not replicate, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'
@@ -185,7 +187,7 @@ diagnoses:
     summary: '{node} was upgraded from {old.version} to {new.version}.'
     cause: The cluster is read-only for as long as the versions of its controllers differ.
     remedy:
-      - confirm: Confirm that every controller runs the same version.
+      - investigate: Confirm that every controller runs the same version.
     confirm:
       - command: '@cluster list'
         expect: the same version on all members
@@ -265,11 +267,13 @@ diagnoses:
         warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{.another}'
-      - repair: If one is still not connected after a few minutes, reset it and rejoin it.
+      - check: After a few minutes, check that every controller is connected.
+        command: '@cluster list'
+        run-on: the leader, as root
+      - repair: If one is still not connected, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
-        risky: true # REVIEW
-        for: any
+        risky: true
       - recipe: recipe-agent
     confirm:
       - command: '@cluster list'

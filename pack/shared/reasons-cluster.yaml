@@ -212,14 +212,13 @@ reasons:
       - repair: If the controller or network was just restarted, wait a few minutes.
         warning: do not restart the controller; that triggers another reconnect storm.
         for: restarted
-      - check: Check the load on the controller's host.
-        command: uptime; top -b -n 1 | head -15
+      - investigate: Check the disk latency and the load. In a cluster, the leader's disk matters most.
+        command: iostat -x 5 3; uptime
         run-on: the controller's host
-      - check: >-
-          Check the write latency of the disk that holds the controller's data. In a cluster, start with the leader.
-        command: iostat -dx 1 5
-        run-on: the controller's host
-      - repair: If a script or client is flooding the controller, stop it.
+      - prevent: >-
+          If the disk is slow, move the data directory to faster storage. In a cluster, transfer leadership to another
+          voter in the meantime.
+      - repair: If the disk keeps up, find the client that sends the most requests in the controller's log, and stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
 
   - id: database-operation-repeated
