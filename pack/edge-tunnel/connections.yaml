@@ -177,9 +177,15 @@ signatures:
       - cause: The edge router is hung. A busy client does not notice that.
         check: read the router's log, and that of an idle client.
     steps:
-      - check: Check that the client's edge routers are online.
+      - check: >-
+          Check the client's own network path: measure packet loss to each of its edge routers. Loss to several routers
+          points to the client's Wi-Fi, VPN or uplink.
+        command: ping -c 20 {.router-address|the address of an edge router}
+        run-on: the affected host
+      - check: If the path is good, check that the client's edge routers are online.
         command: ziti edge list edge-routers 'true limit none'
-      - check: If they are, read the router's log for that time.
+        for: router-offline
+      - investigate: If only one edge router is affected, read its log for that time.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
     samples:
@@ -207,8 +213,9 @@ signatures:
       - cause: The service uses UDP, and nothing listens on the server's port.
         if: {text: [err = -111]}
     steps:
-      - investigate: Find the service in the `incoming connection` line just before each failure.
-      - investigate: Read the log of that service's backend server.
+      - investigate: >-
+          Read the log of the backend server of {services|the service that the `incoming connection` line just before
+          each failure names}.
     samples:
       match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] closing']
@@ -234,6 +241,7 @@ signatures:
       - check: Check that the server listens on that UDP port, and start it if not.
         command: sudo ss -lunp
         run-on: the backend server
+        for: server-down
     samples:
       match: ['(7)[      130.163]    WARN ziti-sdk:conn_bridge.c:488 on_udp_input() br[1.38] err = -111/connection refused']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
@@ -303,7 +311,7 @@ signatures:
         versions: '>=1.1.4'
       - repair: Stop the application that is holding them open, once you know what depends on it.
         run-on: the tunneler's host
-      - repair: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
+      - prevent: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
     see-also: Applications see only a connection timeout.
 
   - id: tunneler-buffers-exhausted
@@ -332,7 +340,7 @@ signatures:
       - investigate: Search the log for `write delay`, which indicates a slow path to the edge router.
         command: "@log ziti-edge-tunnel | @search 'write delay'"
         run-on: the tunneler's host (Linux package)
-      - repair: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
+      - prevent: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 
   - id: host-connection-trouble
     title: Hosted service connection failed at the hosting tunneler
@@ -382,7 +390,7 @@ signatures:
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
         for: connect-fails
-      - check: If the server is reachable and the errors persist, read its log for the same time.
+      - investigate: If the backend server was reachable, read its log for the same time.
 
   - id: host-dial-data-invalid
     title: Hosting tunneler cannot parse a dial's app data
@@ -434,16 +442,18 @@ signatures:
     meaning: None of this identity's services intercepts the requested protocol, host and port.
     causes:
       - cause: No Dial policy grants the identity access to the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service's `intercept.v1` config is missing or has a different address, port or protocol.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: 'Check that the identity has access to the service (`Dial: Y`).'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - repair: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+      - repair: >-
+          If the identity should have access, add what is missing: a Dial policy for it, or the address and port in the
+          service's intercept.v1 config.
         warning: >-
           a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
           narrows it and revokes access for others. Create another policy instead.
-        risky: true # REVIEW
+        risky: true

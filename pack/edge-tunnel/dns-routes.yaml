@@ -16,7 +16,8 @@ signatures:
     meaning: The process exited, so this host is not intercepting or hosting any services.
     resolved-meaning: The tunneler exited at startup, so it did not intercept or host any services.
     causes:
-      - cause: It could not open /dev/net/tun.
+      - id: device-not-opened
+        cause: It could not open /dev/net/tun.
         check: run `ls -l /dev/net/tun` where the tunneler runs.
         if: {text: [open /dev/net/tun]}
       - cause: The tunneler was started without root or `NET_ADMIN`.
@@ -27,40 +28,52 @@ signatures:
         confirmed-by: [Failed to load wintun.dll, Failed to create adapter]
       - {id: wintun, if: {text: [wintun, Failed to create adapter]}}
       - {id: utun-device, if: {text: [utun device]}}
-      - {id: failed-open-tun, if: {text: [failed to open tun device, utun device, wintun, adapter]}}
-      - {id: failed-open-tun-device, confirmed-by: [failed to open tun device]}
+      - {id: not-privileged, confirmed-by: [failed to open tun device]}
+      - {id: other-error, if: {not-text: [failed to open tun device, utun device, wintun, adapter]}}
     steps:
       - repair: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
         run-on: the client
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
         for: wintun
+        risky: true
       - repair: Start the tunneler with `sudo`.
         run-on: the client
         for: utun-device
+        risky: true
       - repair: If /dev/net/tun is missing, load the `tun` kernel module.
         command: sudo modprobe tun
-        run-on: the host
+        run-on: the affected host
         if: {platform: linux}
-        for: not failed-open-tun
+        for: device-not-opened or other-error
+      - prevent: If the module had to be loaded, have it loaded at every boot.
+        command: echo tun | sudo tee /etc/modules-load.d/tun.conf
+        run-on: the affected host
+        if: {platform: linux}
+        for: device-not-opened
+      - repair: >-
+          In a container, pass the device in: `--device /dev/net/tun` in Docker, or a `hostPath` volume in Kubernetes.
+        warning: >-
+          if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+        for: device-not-opened
       - repair: >-
           Outside a container, run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
         command: '@start ziti-edge-tunnel'
         run-on: the client
         if: {platform: package}
-        for: failed-open-tun-device
-        risky: true # REVIEW
+        for: not-privileged
+        risky: true
       - repair: >-
           In Docker, recreate the container with `--device /dev/net/tun --cap-add NET_ADMIN` (`devices` and `cap_add`
           in Compose).
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
         if: {platform: docker}
-        for: failed-open-tun-device
-        risky: true # REVIEW
+        for: not-privileged
+        risky: true
       - repair: In Kubernetes, mount /dev/net/tun and add `NET_ADMIN` to the container's `securityContext`.
         if: {platform: kubernetes}
-        for: failed-open-tun-device
-        risky: true # REVIEW
+        for: not-privileged
+        risky: true
       - repair: If you only host services, use `run-host`, which needs no TUN device or privileges.
         for: any
 
@@ -85,18 +98,18 @@ signatures:
     meaning: Intercepted hostnames do not resolve on this host.
     resolved-meaning: Intercepted hostnames did not resolve on this host.
     causes:
-      - id: interactive-authentication-required-2
+      - id: polkit-rule-missing
         cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
         check: run `ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d`.
         confirmed-by: [interactive authentication required, access denied]
-      - cause: systemd before 243 allows only root to change these settings, whatever the polkit rules say.
+      - id: access-not-permitted
+        cause: systemd before 243 allows only root to change these settings, whatever the polkit rules say.
         check: run `systemctl --version`.
-        confirmed-by: [Access to … not permitted]
+        if: {text: ['Access to … not permitted']}
       - cause: systemd-resolved is not running, or the tunneler cannot reach the system D-Bus.
         check: run `resolvectl status`.
         if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
-      - {id: access-not-permitted, if: {text: [Access to … not permitted]}}
-      - id: interactive-authentication-required
+      - id: refused
         if: {text: [interactive authentication required, access denied, Access to … not permitted]}
     steps:
       - repair: Run the service as root by adding `User=root` under `[Service]`.
@@ -104,23 +117,27 @@ signatures:
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
         for: access-not-permitted
-        risky: true # REVIEW
+        risky: true
       - check: Check that systemd-resolved responds, and that systemd is 243 or later.
         command: resolvectl status; systemctl --version
         run-on: the client (Linux package)
-        for: not interactive-authentication-required
-      - repair: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
-        command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
-        run-on: the client (Linux package)
-        for: interactive-authentication-required-2
-      - repair: With a newer polkit, install the JavaScript rule.
-        command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
-        run-on: the client (Linux package)
-        for: interactive-authentication-required-2
+        for: not refused
       - repair: If systemd is older than 243, add `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
+        for: not refused
+        risky: true
+      - repair: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
+        command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
+        run-on: the client (Linux package)
+        for: polkit-rule-missing
+        risky: true
+      - repair: With a newer polkit, install the JavaScript rule.
+        command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
+        run-on: the client (Linux package)
+        for: polkit-rule-missing
+        risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -215,12 +232,10 @@ signatures:
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
       - repair: >-
-          To have DNS configured automatically instead, make systemd-resolved the host's resolver or run the tunneler
-          as root, and restart it.
+          To have DNS configured automatically instead, make systemd-resolved the host's resolver, and restart the
+          tunneler.
         run-on: the client
         warning: running as root gives the tunneler full privileges on the host.
-        risky: true # REVIEW
-        for: any
     samples:
       match:
         - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
@@ -296,7 +311,7 @@ signatures:
       - check: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
         command: grep ZITI_DNS_IP_RANGE /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
-      - repair: Set RANGE to a larger, unused range, and put it in the env file or in `--dns-ip-range`.
+      - prevent: Set RANGE to a larger, unused range, and put it in the env file or in `--dns-ip-range`.
         command: sudo sed -i "s|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=${RANGE:?}|" /opt/openziti/etc/ziti-edge-tunnel.env
         run-on: the client (Linux package)
         warning: >-
@@ -394,13 +409,15 @@ signatures:
     meaning: MX, SRV and TXT queries fail because they cannot be passed to the service's hosting tunneler, which resolves them.
     causes:
       - cause: The service has no terminators.
-        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        check: run `ziti edge list terminators 'service.name="<service>"'`.
       - cause: The hosting application does not support proxied DNS queries.
     steps:
       - repair: If the domain's MX, SRV and TXT records are not needed, ignore this message.
       - check: If they are needed, check that the domain's service has a terminator.
         command: ziti edge list terminators 'service.name="{.service}"'
-      - repair: If it has none, start the hosting tunneler.
+      - repair: If the service has no terminator, start the hosting tunneler.
+        run-on: the hosting tunneler's host
+        for: stopped
 
   - id: tunneler-routes-failed
     title: Tunneler failed to update a route
@@ -509,7 +526,7 @@ signatures:
       - {times: 5, in: 1h}
     meaning: The length in the IP header exceeds the data received, so these packets never reach their service.
     causes:
-      - id: len-15360-len
+      - id: byte-swapped
         cause: The two lengths are byte-swapped, so the binary was built for the wrong endianness.
         check: run `printf '%04x %04x\n' LEN1 LEN2`.
         confirmed-by: [len 15360…len 60, len 13312…len 52, len 16384…len 64, len 10240…len 40]
@@ -521,7 +538,7 @@ signatures:
       - repair: >-
           Install or build a tunneler for this CPU's byte order, which `lscpu` shows. In ziti-edge-tunnel 0.20.7 and
           later, the build detects it from the compiler.
-        for: len-15360-len
+        for: byte-swapped
     see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective

@@ -21,7 +21,7 @@ signatures:
     meaning: Clients cannot reach the service through this tunneler.
     causes:
       - cause: The identity has no Bind access, or the service was deleted.
-        check: run `ziti edge policy-advisor services SERVICE -q`.
+        check: run `ziti edge policy-advisor services <service> -q`.
         if: {text: [not available, not authorized to Bind]}
       - cause: The tunneler had just lost its API session.
         if: {text: [not authorized, invalid state], not-text: [to Bind]}
@@ -37,7 +37,8 @@ signatures:
         warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.
-        risky: true # REVIEW
+        for: not ziti-context-disabled
+        risky: true
       - repair: Re-enable the identity.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the hosting tunneler's host (with sudo on Linux)
@@ -66,17 +67,19 @@ signatures:
     resolved-meaning: The controller issued no session, so the service could not be bound.
     causes:
       - cause: Bind access was revoked, or the API session ended.
-        check: run `ziti edge policy-advisor services SERVICE -q`.
+        check: run `ziti edge policy-advisor services <service> -q`.
         if: {text: [NOT_FOUND, UNAUTHORIZED]}
       - id: no-edge-routers
         cause: The identity and service have no online edge router in common.
-        check: run `ziti edge policy-advisor services SERVICE -q`.
+        check: run `ziti edge policy-advisor services <service> -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: controller-unavailable
         cause: The controller is not responding.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - repair: Start an edge router that the identity and the service are both allowed to use, or allow them one.
+      - repair: >-
+          Start an edge router that the identity and the service are both allowed to use. If there is none, review their
+          edge router policies.
         for: no-edge-routers
       - repair: Start the controller, or restore this host's connection to it.
         for: controller-unavailable
@@ -107,7 +110,7 @@ signatures:
       - cause: The router is disconnected from the controller or out of sync with it.
         check: read the router's error, and run `ziti edge list edge-routers`.
       - cause: The identity's Bind access changed.
-        check: run `ziti edge policy-advisor services SERVICE -q`.
+        check: run `ziti edge policy-advisor services <service> -q`.
         if: {text: [invalid session, no policies provide access]}
       - cause: The router connection dropped, which also logs `disconnected from edge router`.
     steps:
@@ -115,7 +118,7 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - repair: Wait 30 seconds for the automatic retry.
         for: just-began
-      - check: If one router keeps rejecting the bind, check its connection to the controllers.
+      - investigate: If one router keeps rejecting the bind, check its connection to the controllers.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
       - check: If every router rejects it, check that the identity still has Bind access.
@@ -151,36 +154,45 @@ signatures:
       - id: connection-refused
         cause: The server was probably not listening when those dials failed.
         check: run `ss -ltn` on the server.
-        if: {text: [connection refused], state: connect-fails}
+        if: {text: [connection refused], state: [connect-fails, server-down]}
       - id: connection-timed-out
         cause: The server's host did not respond, which points to a firewall or a host that is down.
         if: {text: [connection timed out, no route to host, host is unreachable], state: connect-fails}
-      - id: unknown-node-or
+      - id: name-unknown
         cause: The server's hostname did not resolve on the tunneler's host.
-        check: run `getent hosts NAME`.
+        check: run `getent hosts <name>`.
         if: {text: [unknown node or service], state: dns-fails}
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         after: [write-service-config, dial-config-changed]
-      - {id: unknown-node-or-service, if: {text: [unknown node or service]}}
-      - id: connection-refused-2
+      - id: known-error
         if: {text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}
+      - {id: local-error, if: {not-text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}}
     steps:
       - repair: Find out why the server is not listening, and start it.
         run-on: '{server.host|the server''s host}'
-        for: connection-refused
+        for: [connection-refused, server-down]
+      - investigate: Read the log of the server, to find out why it was not listening.
+        run-on: "{server.host|the server's host}"
+        for: [resolved, connection-refused]
       - repair: Start the server's host, or allow the port through the firewalls between it and the tunneler.
         for: [connection-timed-out, server-down]
-        risky: true # REVIEW
+        risky: true
       - repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
-        for: unknown-node-or
+        for: name-unknown
       - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the affected host
-        for: [not unknown-node-or-service, connect-fails]
+        for: [not name-unknown, connect-fails]
       - repair: If that fails, start the server or open the firewall.
-        for: [not connection-refused-2, server-down]
-        risky: true # REVIEW
+        for: [not known-error, server-down]
+        risky: true
+      - check: >-
+          If another host of the service works, compare the address to which the server's name resolves on both, and the
+          firewall rules on their paths to it.
+        command: getent hosts {.address}
+        run-on: the affected host
+        for: not server-down or local-error
       - repair: >-
           If the server has a different address or port, correct the host config, which all hosting tunnelers share.
         command: ziti edge list service configs {service} -j
@@ -205,7 +217,7 @@ signatures:
     meaning: The DNS lookup failed on the hosting side, so the dial was rejected.
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.
-        check: run `getent hosts NAME`.
+        check: run `getent hosts <name>`.
         if: {state: dns-fails}
       - cause: The host's DNS server is not responding.
         if: {state: dns-fails}
@@ -213,7 +225,7 @@ signatures:
           The host config uses `forwardAddress`, so the name that the client dialed must also resolve on the hosting
           side.
     steps:
-      - repair: Resolve the server's hostname.
+      - check: Resolve the server's hostname.
         command: '@resolve {.name}'
         run-on: the hosting tunneler's host
         for: dns-fails
@@ -238,7 +250,7 @@ signatures:
       The hosting tunneler rejected the dial because of its destination address, port, protocol or source address.
     causes:
       - cause: The intercept config covers more than the host config allows.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
       - id: client-didnt-send
         cause: >-
           The host config forwards the client's destination, but an SDK application or old tunneler did not send one.
@@ -248,11 +260,11 @@ signatures:
       - check: Compare the intercept and host configs.
         command: ziti edge list service configs {service} -j
       - repair: >-
-          Narrow the intercept config, or widen `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
-          `allowedSourceAddresses`.
+          If the intercept config covers too much, narrow it. If the destination should be reachable, widen
+          `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or `allowedSourceAddresses`.
         warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
         for: not client-didnt-send
-        risky: true # REVIEW
+        risky: true
       - repair: Have the application send its destination as app data, or give it a service with a fixed destination.
         for: client-didnt-send
     see-also: The client sees `rejected by application`.
@@ -325,7 +337,7 @@ signatures:
       Depending on the setting, the tunneler ignores it, drops the affected connections or does not host the service.
     causes:
       - cause: A `forward…` option is enabled with an empty allow list.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [zero-length]}
       - cause: A hostname is used where an IP address or range is required.
         confirmed-by: [cannot use hostname]

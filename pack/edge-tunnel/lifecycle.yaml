@@ -71,18 +71,19 @@ signatures:
     resolved-meaning: The tunneler did not intercept or host the service until it regained access.
     causes:
       - cause: A policy or role attribute changed.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service was deleted.
-        check: run `ziti edge list services 'name="SERVICE"'`.
+        check: run `ziti edge list services 'name="<service>"'`.
       - cause: The identity was disabled or the tunneler is stopping, if all services disappear together.
     steps:
-      - repair: If the identity should have access, run the policy advisor.
+      - check: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - repair: >-
-          If it lacks Dial or Bind, restore the service policy or the role attribute that granted it. Include the
-          other roles or attributes, because an update replaces the list.
+          If the identity should have Dial or Bind but lacks it, restore the service policy or the role attribute that
+          granted it. Include the other roles or attributes, because an update replaces the list.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+        risky: true
       - check: If the advisor does not find the service, check that it still exists.
         command: ziti edge list services 'name="{service}"'
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'

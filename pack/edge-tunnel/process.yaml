@@ -106,15 +106,16 @@ signatures:
         check: run `free -m`.
         if: {text: [Aborted]}
     steps:
-      - repair: If the tunneler has not restarted, start it.
+      - restore: If the tunneler has not restarted, start it.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
-      - repair: Save the log and stack trace before they are rotated.
+        for: stopped
+      - investigate: Save the log and stack trace before they are rotated.
         command: '@log-recent ziti-edge-tunnel 1h > crash.log'
         run-on: the client (Linux package)
-      - repair: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
+      - prevent: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
         run-on: the client
-      - prevent: Report the crash with the saved log at github.com/openziti/ziti-tunnel-sdk-c.
+      - prevent: Report the crash with its log at github.com/openziti/ziti-tunnel-sdk-c.
         warning: the log contains service and user names, so review it before publishing.
     see-also: >-
       At WARN level, `received signal` (`Interrupt`, `Terminated`) is a normal shutdown. In 1.18.7 and later, a
@@ -141,15 +142,15 @@ signatures:
     capture: [url]
     meaning: The proxy URL is malformed or has an unsupported type, so the tunneler exited.
     causes:
-      - cause: The service's `HTTP_PROXY` or `http_proxy` is not in `http://HOST:PORT` form.
+      - cause: The service's `HTTP_PROXY` or `http_proxy` is not in `http://<host>:<port>` form.
         check: run `systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles`.
-      - cause: The `--proxy` value is not in `http://HOST:PORT` form.
+      - cause: The `--proxy` value is not in `http://<host>:<port>` form.
     steps:
       - check: Check the service's environment.
         command: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
         run-on: the client (Linux package)
       - repair: >-
-          If you need a proxy, set the variable or `--proxy` to `http://HOST:PORT`. The proxy must allow CONNECT to
+          If you need a proxy, set the variable or `--proxy` to `http://<host>:<port>`. The proxy must allow CONNECT to
           the controller and router ports.
         run-on: the client
       - repair: >-
@@ -316,13 +317,14 @@ signatures:
       - repair: Enroll with the new JWT. If the controller was only unreachable, copy the old one to new.jwt instead.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
-      - check: >-
-          If creating the JWT returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
-          enrollments`, delete it and retry.
+      - check: If creating the JWT returns `ENROLLMENT_EXISTS`, find the identity's unused enrollment.
+        command: ziti edge list enrollments 'true limit none'
+      - repair: If there is one, delete it and create the JWT again.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
           used.
+        risky: true
     see-also: The preceding `enroll` output gives the reason.
 
   - id: tunneler-container-without-identity
@@ -339,7 +341,7 @@ signatures:
     meaning: The entrypoint found no readable identity and could not enroll one.
     causes:
       - cause: The identity volume is not mounted, or the wrong volume is.
-        check: run `docker inspect CONTAINER`.
+        check: run `docker inspect <container>`.
       - cause: The identity was stored in an earlier container with no volume, and its JWT is already used.
         check: run `docker ps -a`.
       - cause: The enrollment JWT is empty, used or expired.
@@ -382,7 +384,7 @@ signatures:
       - repair: Restore the package's ownership and permissions. The service then starts automatically.
         command: sudo sh -c 'mkdir -p /opt/openziti/etc/identities && cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
     samples:

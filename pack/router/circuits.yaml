@@ -25,7 +25,7 @@ signatures:
     steps:
       - repair: Fix the cause in `error`, because the router is not hosting the service.
         for: tunnel-create-terminator
-      - repair: If the operation is a health event, investigate only if the failures persist.
+      - check: If the operation is a health event, investigate only if the failures persist.
 
   - id: circuit-cut-for-lack-of-path
     title: Controller could not reroute a circuit
@@ -55,7 +55,7 @@ signatures:
       - check: List the remaining links between the initiating and terminating routers.
         command: ziti fabric list links 'true limit none'
       - repair: Restore the failed link or router so that clients can reconnect.
-      - repair: Add a redundant path through another router.
+      - prevent: Add a redundant path through another router.
     see-also: >-
       Clients see their connection close. Before 2.1.0, a reroute can choose the router that just disconnected
       (openziti/ziti#4079).
@@ -90,9 +90,10 @@ signatures:
     steps:
       - check: Check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
-      - check: Check that controller, and start it if it is down and has not been removed from the cluster.
-        command: '@status ziti-controller'
+      - repair: If that controller is down and has not been removed from the cluster, start it.
+        command: '@start ziti-controller'
         run-on: that controller's host
+        for: stopped
 
   - id: tunnelled-data-cannot-be-decrypted
     title: Router's tunneler could not decrypt a message
@@ -336,10 +337,10 @@ signatures:
     meaning: The circuit exceeded the service's `maxIdleTime`, or its service was deleted.
     causes:
       - cause: A long-lived SSH or database session exceeded the service's idle timeout.
-        check: see `maxIdleTimeMillis` in `ziti edge list services 'name="NAME"' -j`.
+        check: see `maxIdleTimeMillis` in `ziti edge list services 'name="<name>"' -j`.
         if: {not-text: [service for circuit gone]}
     steps:
-      - repair: Enable keepalives in the application.
+      - prevent: Enable keepalives in the application.
       - prevent: If keepalives are not an option, increase the idle timeout. A value of 0 disables it.
         command: ziti edge update service {.service} --max-idle-time 8h
     see-also: The router logs `circuit exceeds idle threshold` before this and `circuit unrouted` after it.
@@ -372,6 +373,6 @@ signatures:
       - cause: A transit router restarted and lost its circuits.
         check: a burst of these messages follows the router's startup.
     steps:
-      - check: If many appear together, check for a recent router restart.
+      - investigate: If many appear together, check for a recent router restart.
     see-also: Several of these messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
     references: ["https://github.com/openziti/ziti/issues/3337"]

@@ -10,7 +10,7 @@ diagnoses:
     summary: 'Edge router {gone.router} was deleted, or is no longer allowed for {node}.'
     cause: Clients drop their connections to it, and use their other routers.
     remedy:
-      - confirm: Confirm that the removal was planned.
+      - investigate: Confirm that the removal was planned.
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the remaining routers are online
@@ -29,7 +29,7 @@ diagnoses:
     summary: '{nodes} shut down normally and started back up.'
     cause: A restart drops the process's connections, and interrupts the services that it hosts.
     remedy:
-      - confirm: Confirm that the restart was planned.
+      - investigate: Confirm that the restart was planned.
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: '`ONLINE` is true'
@@ -52,31 +52,33 @@ diagnoses:
       belongs to a different network.
     cause: No control channel can be established.
     causes:
-      - id: unenrolled-router
+      - id: rejected-by-controller
         if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
-      - {id: unenrolled-router-2, if: {text: [unenrolled router]}}
+      - {id: router-missing, if: {text: [unenrolled router]}}
     remedy:
       - check: Check the issuer of the certificate that arrives.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the router's host
-        for: not unenrolled-router
+        for: not rejected-by-controller
       - repair: If it is not your CA, exempt the router's traffic from TLS inspection.
-        for: not unenrolled-router
+        for: not rejected-by-controller
       - check: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti fabric list routers 'limit none'
-        for: unenrolled-router
       - repair: >-
-          If it was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its policies.
-        command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
-        for: unenrolled-router-2
-      - repair: 'Otherwise, if the router belongs to this network, re-enroll it, which also refreshes its CA bundle:'
+          If the router exists with a different fingerprint, or does not trust the controllers' CA, re-enroll it, which
+          also refreshes its CA bundle:
         warning: this invalidates the router's current certificate.
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: not router-missing
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: not router-missing
+      - repair: >-
+          If the router was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its
+          policies.
+        command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
+        for: router-missing
       - repair: If the router does not belong to this network, stop it.
         command: '@disable ziti-router'
         run-on: the router's host
@@ -111,15 +113,16 @@ diagnoses:
       - repair: If the clock is ahead of the real time, correct it instead of re-enrolling.
         command: '@show-clock'
         run-on: '{node}'
+        for: clock-wrong
       - repair: 'Re-enroll the router, which keeps its ID and policies:'
         warning: >-
           do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
           certificate.
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: [not clock-wrong, any]
       - recipe: recipe-enrol-router
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: [not clock-wrong, any]
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past
@@ -158,11 +161,6 @@ diagnoses:
       - prevent: Upgrade the routers to 1.6.7 or later, one at a time.
         versions: '<1.6.7'
         warning: each restart drops the connections through that router.
-        for: not resolved
-      - prevent: Upgrade the routers to 1.6.7 or later, one at a time.
-        versions: '<1.6.7'
-        warning: each restart drops the connections through that router.
-        for: resolved
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: the `Listeners` column shows {told.ip}
@@ -237,7 +235,7 @@ diagnoses:
         command: "@log ziti-router | grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' | tail -20"
         run-on: '{node}'
       - check: If the intervals vary, measure packet loss to the controller.
-        command: ping -c 100 -i 0.2 "${HOST:?the controller hostname}"
+        command: ping -c 100 -i 0.2 {.controller|the controller hostname}
         run-on: '{node}'
       - investigate: Check whether the controller logged a reason for closing the connection.
         command: '@log-recent ziti-controller 1h'
@@ -281,7 +279,7 @@ diagnoses:
       Many routers dropping together points to the controller or its network. One router alternating between two
       addresses points to a cloned identity.
     remedy:
-      - check: Check {node} for a restart, hang or full disk at that time.
+      - investigate: Check {node} for a restart, hang or full disk at that time.
       - repair: If one router alternates between two addresses, stop the clone, usually the newer installation.
         command: '@disable ziti-router'
         run-on: the clone's host

@@ -57,12 +57,11 @@ signatures:
       - The controller was shutting down, if `connection refused` follows.
     steps:
       - investigate: Search the controller's log for the router's ID at that time.
-      - repair: If other controllers accept the router, fix this controller.
-      - repair: Re-enroll the router only if its certificate is expired or mismatched.
+      - repair: If that log shows an expired or mismatched certificate, re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: If other controllers accept the router, fix the one that rejects it.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
@@ -93,27 +92,28 @@ signatures:
       - id: unknown-authority
         cause: The router's CA bundle does not contain the controllers' root CA.
         if: {text: [unknown authority]}
-      - id: expired-or-not
+      - id: expired
         cause: The controller's certificate has expired, or this host's clock is wrong.
         if: {text: [has expired or is not yet valid]}
-      - cause: The controller's endpoint address is not in its certificate's SANs.
+      - id: address-not-listed
+        cause: The controller's endpoint address is not in its certificate's SANs.
         if: {text: [certificate is valid for, cannot validate certificate for, not valid for any names]}
-      - cause: The controller rejected the router's own certificate.
+      - id: own-certificate-rejected
+        cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
-      - {id: valid-for, if: {text: [is valid for, cannot validate certificate, valid for any names]}}
-      - {id: x509, if: {text: [x509]}}
     steps:
       - check: Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle.
       - repair: >-
           If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA and all existing SANs, or routers and clients will reject the controller.
-        for: expired-or-not or valid-for
-      - repair: If the router's certificate was rejected, re-enroll the router.
+        for: expired or address-not-listed
+      - repair: >-
+          If the controller's log shows that the router's certificate is expired or untrusted, re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
-        for: [not x509, any]
-        risky: true # REVIEW
+        for: own-certificate-rejected
+        risky: true
       - repair: If no proxy is inspecting TLS, add the controllers' root CA to `identity.ca` and restart the router.
         warning: restarting drops all connections through this router.
         for: unknown-authority
@@ -146,7 +146,7 @@ signatures:
         check: look for `removing old ctrl`.
         if: {text: [controller removed before connection established]}
       - cause: The router is already connected to that controller through another address or attempt (2.0 and earlier).
-        check: run `ziti fabric inspect router-controllers ROUTERID`.
+        check: run `ziti fabric inspect router-controllers <router-id>`.
         if: {text: [duplicate channel with id]}
     steps:
       - check: Check that every controller lists the router.
@@ -198,7 +198,7 @@ signatures:
       - repair: >-
           If the connection is refused or times out, start the controller or open its port. With `EOF`, read in the
           controller's log why it rejects the router.
-        risky: true # REVIEW
+        risky: true
       - check: If the address in the error is outdated, find the file of saved endpoints.
         command: "@log ziti-router | grep 'loading controller endpoints from' | tail -1"
         run-on: the router's host
@@ -255,10 +255,11 @@ signatures:
       - check: Check whether the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - check: Check that its control port is reachable.
+        for: stopped
+      - check: Check that the controller's control port is reachable.
         command: '@test-port {.host|the hostname of the controller} {.port|its control port}'
         run-on: the router's host
-      - check: If it is reachable, find out whether the controller rejects the connection.
+      - investigate: If the controller was reachable, find out whether it rejected the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|unenrolled router' | tail"
         run-on: the controller's host
     samples:
@@ -370,14 +371,17 @@ signatures:
     causes:
       - The router was down or disconnected during the certificate's last week.
       - Renewal kept failing, as earlier `could not extend enrollment` messages would show.
-      - This host's clock is ahead of the controllers' clocks.
+      - cause: This host's clock is ahead of the controllers' clocks.
+        if: {state: clock-wrong}
     steps:
-      - check: Check the host's clock.
+      - repair: If the host's clock is ahead of the real time, correct it instead of re-enrolling.
         command: '@show-clock'
-      - repair: If the clock is correct, re-enroll the router.
+        for: clock-wrong
+      - repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the router's current certificate.
-        risky: true # REVIEW
+        for: [not clock-wrong, any]
+        risky: true
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
@@ -434,7 +438,7 @@ signatures:
     resolved-meaning: The router exited at every start until the error was corrected.
     causes:
       - cause: The file is missing or not readable by the service user.
-        check: run `ls -l CONFIG`.
+        check: run `ls -l <config>`.
         if: {text: [no such file or directory, permission denied], not-text: [unable to load identity]}
       - cause: Typical YAML mistakes are a tab, bad indentation and a missing quote.
         confirmed-by: ['yaml: line']

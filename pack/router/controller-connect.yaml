@@ -53,7 +53,7 @@ signatures:
       - cause: The router dials an address that the controller's server certificate does not list.
         if: {text: [certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: The router could not verify the controller's server certificate.
-        check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
+        check: inspect the chain with `openssl s_client -connect <host>:<port> -showcerts </dev/null`.
         if: {text: [x509], not-text: [is after, is before, certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: Two connection attempts overlapped, and the control channel is already up.
         check: the error does not recur for this endpoint.
@@ -62,40 +62,42 @@ signatures:
         cause: The router runs 2.x but the controller runs 1.x. Controllers must be upgraded first.
         check: run `ziti version` on both hosts.
         if: {text: [does not support JWT format legacy sessions]}
-      - {id: connection-refused, if: {text: [connection refused, i/o timeout, no route to host]}}
+      - {id: unreachable, if: {text: [connection refused, i/o timeout, no route to host]}}
       - {id: lookup, if: {text: [lookup]}}
-      - {id: x509, if: {text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}}
+      - {id: not-a-rejection, if: {text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}}
+      - {id: other-error, if: {not-text: [connection refused, i/o timeout, no route to host]}}
     steps:
-      - prevent: Upgrade the controllers to 2.x, or return the router to 1.x.
+      - repair: Upgrade the controllers to 2.x, or return the router to 1.x.
         warning: back up the database before you upgrade a controller.
         for: does-not-support
-      - check: Check whether the controller is running, and start it if it is not.
-        command: '@status ziti-controller'
+      - repair: If the controller is not running, start it.
+        command: '@start ziti-controller'
         run-on: the controller's host
-        for: [connection-refused, not lookup, connect-fails]
-      - repair: >-
-          If it is running, open its control port, or correct `ctrl.endpoint` and the router's saved endpoints file.
-        for: [connection-refused, not lookup, connect-fails]
-        risky: true # REVIEW
+        for: [unreachable, not lookup, connect-fails, stopped]
       - check: Check that the controller's port is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
         for: [not eof or lookup, connect-fails]
+      - repair: >-
+          If the controller is running but its port is unreachable, open the port, or correct `ctrl.endpoint` and the
+          router's saved endpoints file.
+        for: [not eof or lookup or other-error, connect-fails]
+        risky: true
       - investigate: Find out why the controller rejected the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"
         run-on: the controller's host
-        for: not x509
-      - repair: "If it rejects the router's certificate as expired or mismatched, re-enroll the router:"
+        for: not not-a-rejection
+      - repair: "If the controller rejects the router's certificate as expired or mismatched, re-enroll the router:"
         warning: >-
           this invalidates the router's certificate immediately. Do not re-enroll for a refused connection or a
           timeout.
-        for: not x509
-        risky: true # REVIEW
+        for: not not-a-rejection
+        risky: true
       - recipe: recipe-enrol-router
-        for: not x509
-        risky: true # REVIEW
+        for: not not-a-rejection
+        risky: true
       - repair: If the router is disabled, enable it. If it was deleted, create and enroll it again.
-        for: not x509
+        for: not not-a-rejection
       - check: List the controllers that the router is connected to.
         command: '@agent inspect router-controllers --app-type router'
         run-on: the router's host
@@ -174,6 +176,7 @@ signatures:
       - check: Check whether the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
+        for: stopped
       - check: Check that the router can reach the controller; it reconnects automatically.
         command: '@test-port {.host} {.port}'
         run-on: the router's host

@@ -119,7 +119,7 @@ signatures:
     causes:
       - cause: The token expired, for example while the device was asleep.
         confirmed-by: [token is expired]
-      - id: public-key-not
+      - id: key-missing
         cause: >-
           The router is missing the issuing controller's signing key, because its data model is stale or the
           controller is new.
@@ -138,15 +138,15 @@ signatures:
       - check: Check the clocks for skew.
         command: '@show-clock'
         run-on: the router's host and the controllers' hosts
-        for: not public-key-not or invalid-audience
+        for: [not key-missing or invalid-audience, clock-wrong]
       - check: Check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-        for: public-key-not
+        for: key-missing
       - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        for: public-key-not
+        for: key-missing
       - repair: If one client keeps failing instead of re-authenticating, restart it.
         run-on: the client's host
     see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'
@@ -272,7 +272,7 @@ signatures:
           Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.
         command: ziti edge create ca {.newname|a new name} {.cafile|the CA file} --auth
         warning: do not delete the old CA until its clients work with the new one, or they will be locked out.
-      - confirm: Verify the new CA.
+      - repair: Verify the new CA.
         command: ziti edge verify ca {.newname|a new name} --cacert {.cafile|the CA file} --cakey {.cakey|the CA key}
     see-also: Affected clients are rejected with `client certificate not issued by a trusted CA`.
 
@@ -316,7 +316,7 @@ signatures:
     causes:
       - id: invalid-semantic
         cause: A multi-process posture check has a semantic other than AllOf or AnyOf.
-        check: run `ziti edge list posture-checks 'id="ID"' -j`.
+        check: run `ziti edge list posture-checks 'id="<id>"' -j`.
         if: {text: [invalid semantic]}
       - id: mac-check
         cause: The client has not reported the MAC address or domain that the check requires.
@@ -334,8 +334,8 @@ signatures:
       - check: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
       - repair: >-
-          Recreate it with `ziti edge create posture-check process-multi`, using AllOf or AnyOf and the same paths,
-          `--hash-sigs`, `--signer-fingerprints` and `--role-attributes`. Then swap it into the policies.
+          Recreate the posture check with `ziti edge create posture-check process-multi`, using AllOf or AnyOf and the
+          same paths, `--hash-sigs`, `--signer-fingerprints` and `--role-attributes`. Then swap it into the policies.
         warning: >-
           without the hashes and signers, any binary at that path passes. Add the new check before removing the old
           one, or the policies will admit devices that they should block.
@@ -453,7 +453,7 @@ signatures:
         check: '`gap detected in data model events, triggering resubscribe` follows.'
         if: {text: [gap detected]}
       - cause: The entity was being deleted at the time.
-        check: the logged ID no longer exists, for example in `ziti edge list services 'id="ID"'`.
+        check: the logged ID no longer exists, for example in `ziti edge list services 'id="<id>"'`.
       - cause: The controller's database has a dangling reference.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:

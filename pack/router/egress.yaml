@@ -24,7 +24,7 @@ signatures:
       - cause: The link to the next hop is missing.
         if: {text: [invalid link destination]}
     steps:
-      - check: If `binding` is `edge`, read the hosting application's log at the same time.
+      - investigate: If `binding` is `edge`, read the hosting application's log at the same time.
         run-on: the hosting tunneler's host
       - check: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
         command: '@test-port {.host} {.port}'
@@ -64,9 +64,10 @@ signatures:
       - repair: If the errors are occasional, wait for the controller to remove the terminator.
       - check: If they persist, list the service's invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"'
-      - check: Review the list, then delete the invalid terminators.
+      - repair: If that lists terminators whose hosts are gone, delete the invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"' --fix-invalid
         warning: record any static terminators first; they are not recreated after deletion.
+        risky: true
     see-also: The circuit event's failure cause is `ROUTER_ERR_INVALID_TERMINATOR`.
 
   - id: host-refused-the-client
@@ -164,11 +165,12 @@ signatures:
       - cause: The hosting application is hung or overloaded.
         check: review its CPU usage and log.
       - cause: The tunneler is still waiting for the backend server, which is offline or behind a firewall.
-        check: run `nc -vz -w 5 HOST PORT` on the hosting tunneler's host.
+        check: run `nc -vz -w 5 <host> <port>` on the hosting tunneler's host.
     steps:
       - check: Check that the hosting application is running and that its host is awake and online.
         run-on: the hosting tunneler's host
-      - repair: If the application is hung, restart it.
+        for: stopped
+      - repair: If the hosting application is hung, restart it.
         run-on: the hosting tunneler's host
       - repair: >-
           If the backend server does not respond, fix it. A Go tunneler reports that error in time only if
@@ -191,10 +193,10 @@ signatures:
     meaning: The router hosts this service itself, and its connection to the backend failed.
     causes:
       - cause: The backend server is down or listens on a different address or port.
-        check: run `nc -vz HOST PORT` from the router's host or container.
+        check: run `nc -vz <host> <port>` from the router's host or container.
         if: {state: connect-fails}
       - cause: The router cannot resolve the hostname in host.v1.
-        check: run `getent hosts NAME` on the router.
+        check: run `getent hosts <name>` on the router.
         if: {text: [no such host], state: dns-fails}
       - cause: The host.v1 config uses `127.0.0.1`, which is the router's own host or container.
         if: {text: [127.0.0.1]}
@@ -208,16 +210,16 @@ signatures:
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
         for: too-many-open
-      - check: If the limit is reached again, find the service that holds the connections open.
+      - investigate: If the limit is reached again, find the service that holds the connections open.
         command: ziti fabric list circuits 'limit none'
         for: too-many-open
-      - check: Test the logged address, from inside the container if the router runs in one.
+      - check: Test the connection to the backend server, from inside the container if the router runs in one.
         command: '@test-port {.host} {.port}'
         run-on: "{.at|the router's host}"
         for: [not too-many-open, connect-fails]
-      - repair: Start the backend server, or open its port in the firewall.
-        for: [not too-many-open, connect-fails, server-down, any]
-        risky: true # REVIEW
+      - repair: If that fails, start the backend server, or open its port in the firewall.
+        for: [not too-many-open, connect-fails, server-down]
+        risky: true
       - repair: If the address is wrong, correct it in host.v1 or the static terminator. 127.0.0.1 is the router itself.
         command: ziti edge list service configs {.service}
         for: not too-many-open
@@ -254,7 +256,7 @@ signatures:
     causes:
       - cause: The intercept.v1 config covers more addresses, ports or protocols than host.v1 allows.
         check: >-
-          run `ziti edge list service configs SERVICE` and compare intercept.v1 with `allowedAddresses`,
+          run `ziti edge list service configs <service>` and compare intercept.v1 with `allowedAddresses`,
           `allowedPortRanges` and `allowedProtocols`.
         if: {text: [is not in allowed]}
       - id: required-but-not
@@ -273,7 +275,7 @@ signatures:
           remove it from intercept.v1 instead.
         warning: every identity that can dial a service with this config gains access to what you add.
         for: not required-but-not
-        risky: true # REVIEW
+        risky: true
     see-also: >-
       To edit a config, save it with `ziti edge show config NAME` and apply a copy with `ziti edge update config NAME -f
       FILE`, which replaces all of it. A hosting tunneler logs this error itself, and the router wraps it in
@@ -297,7 +299,7 @@ signatures:
       Dials to this terminator fail.
     causes:
       - cause: A static terminator has a mistyped binding or an address without the `tcp:` prefix.
-        check: review the Binding and Address columns of `ziti fabric list terminators 'service.name="NAME"'`.
+        check: review the Binding and Address columns of `ziti fabric list terminators 'service.name="<name>"'`.
       - id: unable-create-dialer
         cause: The router's configuration has no `edge:` section or has invalid options under `dialers:`.
         if: {text: [unable to create dialer]}
@@ -314,13 +316,14 @@ signatures:
       - repair: >-
           Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-      - repair: Delete the incorrect terminator by ID.
+      - check: Check that the replacement is listed, and note the ID of the incorrect terminator.
+        command: ziti edge list service terminators {.service}
+      - repair: Once the replacement exists, delete the incorrect terminator.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           deletion is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications and routers
           manage.
-        risky: true # REVIEW
-        for: any
+        risky: true
     see-also: The controller logs `unhandled error code`, followed by the reason.
     samples:
       match:
@@ -346,7 +349,7 @@ signatures:
       - cause: The link had just failed.
         check: the router logs `link closed` with the same link ID.
       - cause: The controller's and the router's link tables are out of sync.
-        check: run `ziti fabric validate router-links 'name="ROUTER"'`.
+        check: run `ziti fabric validate router-links 'name="<router>"'`.
     steps:
       - repair: If the errors are occasional, wait for the controller to reroute.
       - check: If they persist, validate the router's links against the controller.
@@ -374,19 +377,19 @@ signatures:
       - cause: Unresponsive backend servers are tying up the dial workers.
         check: many `failure while handling route update` messages contain `i/o timeout`.
       - cause: The dial rate exceeds the capacity of 128 workers and a queue of 1,000.
-        check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics ROUTERID`.
+        check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics <router-id>`.
     steps:
       - investigate: Find the unresponsive backend server, whose address precedes `i/o timeout`.
         command: "@log-recent ziti-router 1h | grep 'i/o timeout'"
         run-on: the router's host
       - repair: Fix that server so that the queue can drain.
-      - repair: >-
-          If the load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:` and
-          restart the router.
+      - prevent: >-
+          If the dial load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:`
+          and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-      - repair: If the queue still fills, spread the hosted services across more routers.
+      - prevent: If the queue still fills, spread the hosted services across more routers.
     see-also: The controller logs `timeout creating routes` 10 seconds later.
 
   - id: router-route-answer-not-sent

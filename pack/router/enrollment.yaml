@@ -17,7 +17,8 @@ signatures:
       - id: token-expired
         cause: Enrollment tokens expire after 3 hours by default.
         if: {text: [token is expired]}
-      - cause: The controller URL in the token is unreachable because of an outage, a firewall or DNS.
+      - id: url-unreachable
+        cause: The controller URL in the token is unreachable because of an outage, a firewall or DNS.
         if: {text: [could not retrieve token URL certificate]}
       - cause: >-
           The URL now points to a different server or a TLS-terminating proxy, or the controller's server key changed
@@ -28,16 +29,15 @@ signatures:
         confirmed-by: [token is malformed]
       - cause: The clock on the router's host is wrong.
         check: run `timedatectl`.
+        if: {state: clock-wrong}
       - {id: signature-invalid, if: {text: [signature is invalid]}}
       - {id: token-malformed, if: {text: [token is malformed]}}
-      - {id: signature-invalid-2, if: {text: [signature is invalid, token is malformed]}}
-      - {id: signature-invalid-3, if: {text: [signature is invalid, token is malformed, could not retrieve]}}
     steps:
       - repair: Issue a new enrollment token.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: token-expired
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           Make any proxy or load balancer at the token's URL pass TLS through, so that the router receives the
           controller's own certificate.
@@ -46,17 +46,17 @@ signatures:
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: signature-invalid
-        risky: true # REVIEW
+        risky: true
       - repair: Copy the token file again; it must hold a single line that starts with `ey`.
         for: token-malformed
       - check: Check that the controller URL in the token is reachable, and restore access if it is not.
         command: '@curl -k https://{.host}:{.port}/version'
         run-on: the router's host
-        for: [not token-expired or signature-invalid-2, connect-fails]
+        for: [not token-expired or signature-invalid or token-malformed, connect-fails]
       - check: Check the system clock.
         command: '@show-clock'
         run-on: the router's host
-        for: not token-expired or signature-invalid-3
+        for: [not token-expired or signature-invalid or token-malformed or url-unreachable, clock-wrong]
       - repair: Enroll the router.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
@@ -82,9 +82,10 @@ signatures:
       is still usable.
     causes:
       - cause: The connection dropped, or a proxy sits between the router and the controller's API port.
-        check: '`curl -k https://HOST:PORT/.well-known/est/cacerts` should return a long base64 string.'
+        check: '`curl -k https://<host>:<port>/.well-known/est/cacerts` should return a long base64 string.'
       - cause: The controller's API certificate has expired, or its SANs do not include the address in the token.
-        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates -ext subjectAltName`.
+        check: >-
+          run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -dates -ext subjectAltName`.
         if: {state: tls-fails}
     steps:
       - check: Check that the controller returns its CA bundle as a long base64 string.
@@ -124,9 +125,10 @@ signatures:
       - 'could not parse engine string: %s' # router/enroll/enroll.go
     meaning: The router did not obtain its certificates.
     causes:
-      - cause: The token has already been used or was replaced by a newer one.
+      - id: token-used
+        cause: The token has already been used or was replaced by a newer one.
         check: >-
-          the router is already enrolled if `ziti edge list edge-routers 'name="ROUTER"' -j` shows `isVerified` as
+          the router is already enrolled if `ziti edge list edge-routers 'name="<router>"' -j` shows `isVerified` as
           true.
         confirmed-by: [INVALID_ENROLLMENT_TOKEN]
       - cause: An existing private key does not match the requested key type.
@@ -172,10 +174,11 @@ signatures:
         for: could-not-parse
       - investigate: Find this request's error in the controller's log, fix it, and enroll again with the same token.
         for: http-status-500
-      - repair: If the token was already used or replaced, issue a new one and enroll with it.
+      - repair: If the token was used or replaced and the router is not enrolled, issue a new one and enroll with it.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-        risky: true # REVIEW
+        for: token-used
+        risky: true
 
   - id: router-enrolment-with-identity-token
     title: Router enrollment used an identity's token
@@ -194,7 +197,13 @@ signatures:
       - cause: The `--jwt` file came from `ziti edge create identity` instead of `ziti edge create edge-router`.
         check: the token's `em` claim is `ott` instead of `erott`.
     steps:
-      - repair: Create an edge router to get a router token. Add `-t` if it has a tunnel listener.
+      - check: Check whether the edge router already exists.
+        command: ziti edge list edge-routers 'name="{.router}"'
+      - repair: If it exists and is not enrolled, get a token by re-enrolling it.
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
+        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        risky: true
+      - repair: If it does not exist, create it to get a router token. Add `-t` if it has a tunnel listener.
         command: ziti edge create edge-router {.router} -o router.jwt
       - repair: Enroll the router with that token.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
@@ -205,11 +214,6 @@ signatures:
       - repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-      - repair: If the edge router already exists, get its token by re-enrolling it instead.
-        command: ziti edge re-enroll edge-router {.router} -o router.jwt
-        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-        risky: true # REVIEW
-        for: any
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
@@ -239,7 +243,8 @@ signatures:
       - repair: Issue a new enrollment token, which is valid for 3 hours.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates.
-        risky: true # REVIEW
+        for: any
+        risky: true
       - repair: Enroll the router with the new token.
         command: '@enroll-router {.jwt|the absolute path of the token file}'
         run-on: the router's host
@@ -358,10 +363,10 @@ diagnoses:
         command: ziti edge list edge-routers 'limit none' -j
       - repair: 'If not, re-enroll the router:'
         warning: a new token replaces the one that was issued.
-        risky: true # REVIEW
+        risky: true
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
-        risky: true # REVIEW
+        risky: true
     confirm:
       - command: ziti edge list edge-routers 'limit none' -j
         expect: '`isVerified` is false for the router'

@@ -21,7 +21,7 @@ signatures:
         check: look for forwarding errors in the routers' logs.
     steps:
       - repair: Ignore occasional occurrences.
-      - check: If it happens often, check the controller's log for route timeouts.
+      - investigate: If this happens often, check the controller's log for route timeouts.
         command: "@log-recent ziti-controller 1h | grep 'timeout creating routes'"
         run-on: the controller's host
     see-also: >-
@@ -53,6 +53,7 @@ signatures:
         run-on: the controller's host
         for: timeout-waiting-for
       - repair: Troubleshoot the reason shown in the `error` field.
+        for: error-unknown
     see-also: >-
       In 1.3 and later, `_context` ends in `i{CLIENT/…}`, where CLIENT is the identity ID (Go SDK) or
       `ziti-sdk-c[N]@HOSTNAME` (C SDK); 2.0 adds `identityId`. `connId` matches `conn[CONTEXT.CONNID/…]` in the C
@@ -123,16 +124,16 @@ signatures:
     meaning: The router, which enforces service policies for OIDC clients, denied this client's dial or bind.
     causes:
       - cause: No service policy of the required type, Dial or Bind, links the identity to the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [no policies provide access]}
-      - cause: The client fails the posture check named in the message.
+      - id: posture-check-failed
+        cause: The client fails the posture check named in the message.
         check: compare `ziti edge list posture-checks` with the client's MFA and process state.
         if: {text: [policy … failed due to … posture check …]}
-      - cause: The identity or service was deleted, or the router data model is stale or empty.
+      - id: not-found
+        cause: The identity or service was deleted, or the router data model is stale or empty.
         check: the same identity and service work through other routers.
         if: {text: [identity not found by id, service not found by id]}
-      - {id: posture-check, if: {text: [posture check, not found by id]}}
-      - {id: posture-check-2, if: {text: [posture check]}}
     steps:
       - check: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
         command: ziti edge policy-advisor identities {identityId} {.service} -q
@@ -140,11 +141,11 @@ signatures:
           If the identity should have access but does not, create a service policy. For a host, change Dial to Bind.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{.service} --identity-roles @{identityId}
         warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
-        for: not posture-check
-        risky: true # REVIEW
+        for: not posture-check-failed or not-found
+        risky: true
       - check: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks 'true limit none'
-        for: posture-check-2
+        for: posture-check-failed
       - check: If the policies are correct, validate the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
@@ -185,7 +186,7 @@ signatures:
     steps:
       - repair: Restart the client.
         run-on: the client's host
-      - repair: If the error recurs, upgrade the client.
+      - prevent: If the error recurs, upgrade the client.
         run-on: the client's host
       - check: If every client of one router fails, check its data model for stale signing keys.
         command: ziti fabric validate router-data-model 'name="{.router}"'
@@ -215,7 +216,7 @@ signatures:
         confirmed-by: [requires an OIDC API session]
       - id: service-not-found
         cause: The service name is mistyped, or the service was only just created.
-        check: run `ziti edge list services 'name="NAME"'`.
+        check: run `ziti edge list services 'name="<name>"'`.
         if: {text: [service not found by name]}
     steps:
       - check: Check that a service with exactly this name exists.
@@ -271,7 +272,7 @@ signatures:
     retried: {subject: [error]}
     meaning: The edge listener dropped an incoming connection during setup, for the reason in the error.
     steps:
-      - check: If a client cannot connect, compare this error with the one in the client's log at the same time.
+      - investigate: If a client cannot connect, compare this error with the one in the client's log at the same time.
         run-on: the client's host
     samples:
       match:
@@ -319,14 +320,17 @@ signatures:
     meaning: According to the router's clock, the client's certificate has expired or is not yet valid.
     causes:
       - cause: The client did not renew its certificate in time.
-        check: run `openssl x509 -noout -enddate -in CERTIFICATE`.
+        check: run `openssl x509 -noout -enddate -in <certificate>`.
       - cause: The router's clock is wrong.
         check: run `date -u` on the router.
     steps:
       - check: Check the router's clock and correct it if necessary.
         command: '@show-clock'
         run-on: the router's host
-      - repair: If the clock is correct, create a new enrollment token. The device keeps its identity and policies.
+        for: clock-wrong
+      - repair: >-
+          If the certificate has really expired, create a new enrollment token. The device keeps its identity and
+          policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o identity.jwt
       - repair: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt identity.jwt --out {.identity}-new.json
@@ -348,7 +352,8 @@ signatures:
       - check: Check the clocks for skew, and correct them if necessary.
         command: '@show-clock'
         run-on: the router's host and the controllers' hosts
-      - repair: If the clocks agree, restart the client so that it requests a new certificate.
+        for: clock-wrong
+      - repair: Restart the client so that it requests a new certificate.
         run-on: the client's host
     samples:
       match:

@@ -69,34 +69,32 @@ signatures:
           verified.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
-      - id: after
+      - id: expired
         cause: The server certificate of that router, or a CA in its chain, is past its expiry date.
         check: compare `current time` in the error with the real time.
         if: {text: [is after], state: tls-fails}
       - cause: This router could not verify the peer's certificate.
-        check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
+        check: inspect the chain with `openssl s_client -connect <host>:<port> -showcerts </dev/null`.
         if: {text: [x509], not-text: [is after], state: tls-fails}
       - cause: The routers share a link group but are not meant to link.
         check: compare `groups` under `link.dialers` and `link.listeners` on both routers.
-      - {id: after-2, if: {text: [is after]}}
     steps:
       - repair: Restore the interface or address named in the error; the router redials automatically.
         run-on: the router's host
         for: no-network-interface
       - check: Find the peer router's name and address.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
-        for: after
-      - repair: >-
-          Restart it with `--extend` (the default in the Linux package) to renew its certificates.
+        for: expired
+      - repair: Restart the peer router with `--extend` (the default in the Linux package) to renew its certificates.
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops all connections through that router. If its client certificate has expired too, it cannot
           reconnect; re-enroll it instead.
-        for: after
-      - check: Confirm that the link comes up; the next dial can take five minutes.
+        for: expired
+      - confirm: Confirm that the link comes up; the next dial can take five minutes.
         command: ziti fabric list links 'true limit none'
-        for: after
+        for: expired
       - check: >-
           Check in the Listeners column that the address of {target|the peer router} is its own and leads to that
           router.
@@ -116,22 +114,22 @@ signatures:
         for: eof
       - check: Check that the peer router is online, and find its advertised address in the Listeners column.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
-        for: not eof or after-2
+        for: not eof or expired
       - check: Check that the advertised address is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
-        for: connect-fails
+        for: [connect-fails, not loopback]
       - repair: If it is unreachable, open or forward the link listener's port.
         run-on: the other router's host
-        for: connect-fails
-        risky: true # REVIEW
+        for: [connect-fails, not loopback]
+        risky: true
       - repair: If the address is wrong, correct `link.listeners.advertise` and restart the router.
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
           and earlier, restart the routers that dial it too.
-        for: not eof or after-2
+        for: not eof or expired
       - repair: >-
           If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
@@ -167,11 +165,12 @@ signatures:
         check: find the link from `channelId` in `ziti fabric list links`.
       - cause: A firewall or NAT device silently dropped the connection.
       - cause: The link is too congested to deliver heartbeats.
-        check: both routers are up, and `link.LINKID.queue_time` is high in `ziti fabric inspect metrics`.
+        check: both routers are up, and `link.<link-id>.queue_time` is high in `ziti fabric inspect metrics`.
     steps:
       - check: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links 'true limit none'
-      - check: If it is not, check whether the peer router is online, and restore it or the network path to it.
+      - check: >-
+          If the link is still down, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers 'true limit none'
     see-also: '`link closed` follows, then `{quote:link-up}` on recovery.'
 
@@ -227,17 +226,18 @@ signatures:
     steps:
       - check: Look for duplicate addresses in the Listeners column.
         command: ziti fabric list routers 'limit none'
-      - repair: Set `link.listeners.advertise` to an address and port that reach only that router, then restart it.
-        command: '@restart ziti-router'
-        run-on: one of the two routers
-        warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
-      - repair: If the old router has been decommissioned, delete it.
+      - repair: If an offline router with the same address has been decommissioned, delete it.
         command: ziti edge delete edge-router {.old-router-id|the ID of the old router}
         warning: >-
           this cannot be undone. A router that is still running will be locked out, and the services that it hosts
           will go down.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: >-
+          If both routers are in use, set `link.listeners.advertise` to an address and port that reach only that router,
+          then restart it.
+        command: '@restart ziti-router'
+        run-on: one of the two routers
+        warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
     see-also: The dialing router logs `error dialing link` with `EOF`.
 
   - id: link-not-accepted
@@ -280,9 +280,11 @@ signatures:
       - check: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host
-      - repair: If so, re-enroll or stop the peer. Otherwise, restore this router's connection to a controller.
+      - repair: >-
+          If a controller rejected it, re-enroll or stop the peer. Otherwise, restore this router's connection to a
+          controller.
         warning: re-enrolling invalidates the peer's certificate, and stopping it drops all of its connections.
-        risky: true # REVIEW
+        risky: true
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router
@@ -331,7 +333,7 @@ signatures:
       - cause: Dials to many slow or unreachable routers are piling up.
         check: count the `error dialing link` messages.
     steps:
-      - repair: If this persists, use link groups to reduce the number of links.
+      - prevent: If this persists, use link groups to reduce the number of links.
         run-on: the routers' hosts
         warning: routers that share no group lose their link.
       - prevent: >-
@@ -416,9 +418,9 @@ signatures:
     capture: [linkId, routerId, error]
     meaning: A payload, acknowledgment or control message was malformed, so it was dropped or left out of usage metrics.
     steps:
-      - check: If this recurs, compare the versions of the routers at both ends of the link.
+      - investigate: If this recurs, compare the versions of the routers at both ends of the link.
         command: ziti fabric list routers 'true limit none'
-      - prevent: If the versions match, report the message as a bug.
+      - prevent: If both routers run the same version, report the message as a bug.
     samples:
       match:
         - '{"linkId":"5LXnjQEcgKMM2xT4BFj3pD","routerId":"r9Kd","file":"github.com/openziti/ziti/v2/router/handler_link/ack.go:49","level":"error","msg":"error unmarshalling ack","time":"2026-11-22T20:02:53.424Z"}'

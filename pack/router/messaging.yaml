@@ -21,7 +21,7 @@ signatures:
       `channelType`) are backed up.
     causes:
       - cause: The network is slow, or the peer is overloaded.
-        check: review `ctrl.queue_time:ROUTERID` in `ziti fabric inspect metrics`.
+        check: review `ctrl.queue_time:<router-id>` in `ziti fabric inspect metrics`.
     steps:
       - check: If this persists, check the peer's load and the network path before the channel drops and dials fail.
         command: ziti fabric inspect metrics
@@ -247,9 +247,10 @@ signatures:
     capture: [routerId, error]
     meaning: When a router connected, the controller could not create the worker pool for that router's connect events.
     steps:
-      - repair: Start the controller if systemd has not already restarted it.
+      - restore: Start the controller if systemd has not already restarted it.
         command: '@start ziti-controller'
         run-on: the controller's host
+        for: stopped
       - prevent: Report the error as a bug; no setting causes it.
     samples:
       match:

@@ -50,7 +50,7 @@ signatures:
     causes:
       - id: health-checker
         cause: A `healthChecks` setting is invalid, such as an interval of 0.
-        check: run `grep -n -A10 healthChecks CONFIG`.
+        check: run `grep -n -A10 healthChecks <config>`.
         if: {text: [health checker]}
     steps:
       - check: Find the `healthChecks` section, and remove it to use the defaults.
@@ -96,9 +96,9 @@ signatures:
       routers.
     causes:
       - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
-        check: run `grep -n -A4 '^proxy' CONFIG`.
+        check: run `grep -n -A4 '^proxy' <config>`.
     steps:
-      - repair: 'Nest `type: http` and `address: HOST:PORT` under `proxy:`.'
+      - repair: 'Nest `type: http` and `address: <host>:<port>` under `proxy:`.'
         command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
         run-on: the router's host
       - repair: Restart the router.
@@ -173,7 +173,7 @@ signatures:
     meaning: The router rejected a config sent by the controller and kept its current settings.
     causes:
       - cause: This router version does not support the config type.
-        check: compare `configType` with `configs` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
+        check: compare `configType` with `configs` in `ziti edge list edge-routers 'name="<router>"' -j`.
     steps:
       - check: List the `configs` assigned to the router.
         command: ziti edge list edge-routers 'name="{.router}"' -j
@@ -464,10 +464,10 @@ signatures:
       - cause: The network path to the controller failed.
         check: '`unable to connect controller` errors follow.'
     steps:
-      - investigate: Check whether the router has reconnected.
+      - check: Check whether the router has reconnected.
         command: "@log ziti-router | grep -E '{quote:router-connected}|unable to connect controller' | tail -3"
         run-on: the router's host
-      - repair: If it has not, start the controller or restore the network path to it.
+      - repair: If the router has not reconnected, start the controller or restore the network path to it.
     see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
   - id: tunnel-geneve-not-started
@@ -487,10 +487,10 @@ signatures:
       - cause: Another process or a kernel Geneve interface is using port 6081.
         check: run `sudo ss -lunp 'sport = :6081'` and `ip -d link show type geneve`.
         if: {text: ['- udp', address already in use]}
-      - cause: The router is missing the CAP_NET_RAW capability.
+      - id: operation-not-permitted
+        cause: The router is missing the CAP_NET_RAW capability.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: ['- fd', operation not permitted]}
-      - {id: operation-not-permitted, if: {text: [operation not permitted]}}
     steps:
       - check: Find the process or interface that is using UDP port 6081.
         command: '@show-port 6081; ip -d link show type geneve'
@@ -504,7 +504,7 @@ signatures:
         command: sudo systemctl edit ziti-router
         run-on: the router's host
         for: operation-not-permitted
-        risky: true # REVIEW
+        risky: true
       - repair: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
         run-on: the router's host
       - repair: Restart the router.

@@ -40,7 +40,7 @@ signatures:
       - check: Check that the identity files exist and who owns them.
         command: '@list-data ziti-router'
         run-on: the affected host
-      - repair: If root or another user owns them, restore ownership to the service account.
+      - repair: If root or another user owns the identity files, restore ownership to the service account.
         command: '@restore-owner ziti-router'
         run-on: the affected host
         for: not no-such-file
@@ -62,13 +62,16 @@ signatures:
         warning: >-
           back up the existing files first. The controller rejects a set that predates the last certificate renewal.
         for: not permission-denied
-      - repair: If there is no backup, issue a new token and use it with `ziti router enroll`.
+      - check: If there is no backup, check that the router still exists in the controller.
+        command: ziti edge list edge-routers 'name="{.router}"'
+        for: not permission-denied
+      - repair: If it exists and its files cannot be restored, issue a new token and use it with `ziti router enroll`.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
-        for: [not permission-denied, any]
-        risky: true # REVIEW
+        for: not permission-denied
+        risky: true
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
@@ -103,7 +106,7 @@ signatures:
       In 1.4 and later, non-edge routers need this section too.
     causes:
       - cause: An old transit router configuration is being used with a newer version.
-        check: run `grep -n csr CONFIG`.
+        check: run `grep -n csr <config>`.
       - cause: Incorrect indentation nests `csr` under another section.
         check: compare the file with a newly generated configuration.
       - cause: The `ip` list contains a DNS name or an address with a port.
@@ -150,11 +153,11 @@ signatures:
       `listeners` entries from 0.
     causes:
       - cause: 'No `listeners` entry has `binding: edge`, `address` and `options.advertise`.'
-        check: run `grep -n -A6 '^listeners' CONFIG`.
+        check: run `grep -n -A6 '^listeners' <config>`.
       - cause: The `advertise` value is not HOST:PORT; it has a `tls:` prefix or a non-numeric port.
-      - cause: The `address` value is missing its protocol prefix, as in `tls:0.0.0.0:PORT`.
+      - cause: The `address` value is missing its protocol prefix, as in `tls:0.0.0.0:<port>`.
       - cause: The router is not meant to serve clients, but still has an `edge` section.
-        check: run `grep -n '^edge' CONFIG`.
+        check: run `grep -n '^edge' <config>`.
     steps:
       - repair: 'Add or correct the `binding: edge` entry under `listeners`.'
         command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
@@ -217,8 +220,8 @@ signatures:
     meaning: >-
       The router exited because it could not parse a controller endpoint or find the interface named in `ctrl.bind`.
     causes:
-      - cause: The endpoint is not in the form `tls:HOST:PORT`; for example, it uses `https://` or has no port.
-        check: run `grep -n -A4 '^ctrl' CONFIG`.
+      - cause: The endpoint is not in the form `tls:<host>:<port>`; for example, it uses `https://` or has no port.
+        check: run `grep -n -A4 '^ctrl' <config>`.
         if: {not-text: [ctrl/bind]}
       - id: ctrl-bind
         cause: The interface or address in `ctrl.bind` does not exist or is not up yet at boot.
@@ -226,11 +229,12 @@ signatures:
         if: {text: [ctrl/bind]}
       - {id: ctrl-endpoints, if: {text: [ctrl/endpoints]}}
     steps:
-      - repair: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
+      - repair: "Set `endpoint: tls:<host>:<port>`, using the controller's control plane port."
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the affected host
         for: not ctrl-bind or ctrl-endpoints
-      - repair: Make `ctrl.endpoints` a list with one `tls:HOST:PORT` entry for each controller's control plane port.
+      - repair: >-
+          Make `ctrl.endpoints` a list with one `tls:<host>:<port>` entry for each controller's control plane port.
         command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
         run-on: the affected host
         for: ctrl-endpoints
@@ -279,8 +283,8 @@ signatures:
     meaning: The router exited because it could not load a link listener or dialer.
     causes:
       - cause: 'An entry is missing `binding: transport`, or a listener is missing `bind`.'
-        check: run `grep -n -A12 '^link' CONFIG`.
-      - cause: An address is not in the form `tls:HOST:PORT`.
+        check: run `grep -n -A12 '^link' <config>`.
+      - cause: An address is not in the form `tls:<host>:<port>`.
       - cause: A dialer's `bind` names an interface or address that does not exist on this host.
         check: run `ip addr`.
         confirmed-by: [no network interface found for]
@@ -395,14 +399,14 @@ signatures:
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
         for: not permission-denied or cannot-assign-requested
-      - repair: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:PORT`.'
+      - repair: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:<port>`.'
         run-on: the affected host
         for: not permission-denied or address-already-in
       - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the affected host
         for: permission-denied
-        risky: true # REVIEW
+        risky: true
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
@@ -455,7 +459,7 @@ signatures:
         command: sudo systemctl edit ziti-router
         run-on: the affected host
         for: permission-denied
-        risky: true # REVIEW
+        risky: true
       - repair: Correct the `listeners` entry according to the error in parentheses.
         command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
         run-on: the affected host
@@ -493,8 +497,8 @@ signatures:
         cause: Another process is using the port.
         check: run `sudo ss -ltnp`.
         if: {text: [address already in use]}
-      - cause: The address does not exist on this host or is not in the form `tls:ADDRESS:PORT`.
-        check: compare `ip addr` with `grep -n -A8 '^ctrl' CONFIG`.
+      - cause: The address does not exist on this host or is not in the form `tls:<address>:<port>`.
+        check: compare `ip addr` with `grep -n -A8 '^ctrl' <config>`.
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
@@ -534,22 +538,22 @@ signatures:
       advertised}.
     causes:
       - cause: The `advertise` address was changed after enrollment.
-        check: compare `grep -n advertise CONFIG` with `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
+        check: compare `grep -n advertise <config>` with `openssl x509 -noout -ext subjectAltName -in <server-cert>`.
       - cause: The address was missing from `csr.sans` at enrollment.
-        check: run `grep -n -A14 'csr:' CONFIG`.
+        check: run `grep -n -A14 'csr:' <config>`.
       - cause: The router was upgraded from a version before 1.4, which did not validate the address.
         check: the configuration has not changed.
     steps:
       - repair: >-
-          Add {advertised|the address} to `csr.sans` in the router's config: a name under `dns`, an IP address under
-          `ip`.
+          If {advertised|the address} is correct, add it to `csr.sans` in the router's config: a name under `dns`, an IP
+          address under `ip`.
         run-on: the affected host
       - repair: 'Re-enroll the router to get a certificate that lists it:'
         warning: this invalidates the router's current certificate.
-        risky: true # REVIEW
+        risky: true
         for: any
       - recipe: recipe-enrol-router
-        risky: true # REVIEW
+        risky: true
         for: any
       - repair: >-
           If the address is a mistake, set `advertise` to one that the certificate lists instead, and start the

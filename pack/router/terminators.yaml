@@ -27,9 +27,10 @@ signatures:
       - cause: Thousands of applications are rebinding concurrently after a restart.
         check: the router logs `rate limiter hit, waiting for a slot to open` at info level.
     steps:
-      - check: Check that the controller is running, and start it if necessary.
-        command: '@status ziti-controller'
+      - repair: If the controller is not running, start it.
+        command: '@start ziti-controller'
         run-on: the controller's host
+        for: stopped
       - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
@@ -60,19 +61,20 @@ signatures:
         cause: The router's Bind policy was removed.
         if: {text: [invalid service]}
     steps:
-      - check: Identify the missing policy from the `error` field.
+      - check: Check which of the router's policies for the service is missing.
+        command: ziti edge policy-advisor identities {.router} {service} -q
       - repair: If the service is not allowed on this router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{.router}
         for: not invalid-service
-        risky: true # REVIEW
+        risky: true
       - repair: If the router's identity is not allowed on this router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.router} --edge-router-roles @{.router}
         for: not invalid-service
-        risky: true # REVIEW
+        risky: true
       - repair: If the router should host the service, recreate its Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{.router}
         for: invalid-service
-        risky: true # REVIEW
+        risky: true
       - repair: Wait up to 3 minutes for the router to retry.
         for: just-began
     see-also: >-
@@ -102,6 +104,10 @@ signatures:
     steps:
       - check: Find the terminator's owner in the Router column.
         command: ziti fabric list terminators 'id="{terminatorId}"'
+      - repair: If the owner has been decommissioned, delete the terminator.
+        command: ziti fabric delete terminator {terminatorId}
+        warning: if the owner is still running, clients will lose the service.
+        risky: true
       - repair: If the owner is a different router and is still running, stop the rejected router, which is a clone.
         command: '@stop ziti-router'
         run-on: the rejected router's host
@@ -113,11 +119,6 @@ signatures:
         run-on: the rejected router's host
         warning: >-
           do not do this while the controller is down; the router cannot serve clients until it downloads a new model.
-      - repair: If the owner has been decommissioned, delete the terminator.
-        command: ziti fabric delete terminator {terminatorId}
-        warning: if the owner is still running, clients will lose the service.
-        risky: true # REVIEW
-        for: any
       - repair: Wait a few minutes for a rejected router to retry, or restart a rejected hosting application.
     see-also: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
@@ -189,6 +190,7 @@ signatures:
       - check: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
+        for: stopped
       - check: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
         run-on: any controller's host
@@ -238,7 +240,7 @@ signatures:
     meaning: The router closed the terminator and, in 2.0.1 and later, its active circuits.
     causes:
       - cause: The Bind policy was changed or deleted.
-        check: run `ziti edge policy-advisor identities HOST SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <host> <service> -q`.
       - cause: The identity no longer passes one of the policy's posture checks.
         confirmed-by: [on posture update, posture check]
         after: [write-posture-check, dial-check-changed]
@@ -248,7 +250,7 @@ signatures:
       - repair: If Bind is N and access was removed by mistake, recreate the Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
-        risky: true # REVIEW
+        risky: true
       - check: If `error` names a posture check, look it up and bring the hosting device into compliance.
         command: ziti edge list posture-checks 'true limit none'
     see-also: The hosting application's listener closes with `bind access lost`.
@@ -304,10 +306,11 @@ signatures:
         check: the controller logs `responded with error` for operation `create.terminator`.
     steps:
       - repair: Troubleshoot the controller's reason, shown in the `error` field.
+        for: error-unknown
       - prevent: Upgrade the controller to match the routers' version.
         run-on: the controller's host
         warning: >-
-          back up the database first with `ziti agent controller snapshot-db FILE`. Clients cannot authenticate or
+          back up the database first with `ziti agent controller snapshot-db <file>`. Clients cannot authenticate or
           dial while the controller restarts.
 
   - id: old-router-tunneler-trouble

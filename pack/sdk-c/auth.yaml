@@ -20,7 +20,7 @@ signatures:
     resolved-meaning: The controller rejected the identity's credentials, so the identity had no services.
     causes:
       - cause: The identity was deleted or disabled.
-        check: run `ziti edge list identities 'name="IDENTITY"' -j`.
+        check: run `ziti edge list identities 'name="<identity>"' -j`.
       - cause: >-
           The certificate differs from the one on record because the identity was re-enrolled, the identity file is
           outdated or the controller's database was restored.
@@ -35,7 +35,10 @@ signatures:
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
         for: peer-error-unknown
+      - check: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
       - repair: If the identity was disabled by mistake, enable it; the client re-authenticates automatically.
+        risky: true
       - repair: >-
           If its certificate has expired or is not on record, issue a new enrollment token, valid for 30 minutes. If
           many identities failed at once, first rule out a database rollback.
@@ -47,8 +50,6 @@ signatures:
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
         for: not ext-jwt
-      - check: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`.
@@ -84,16 +85,16 @@ signatures:
     meaning: The identity has no API session, so none of its services are available.
     resolved-meaning: The identity had no API session, so none of its services were available.
     causes:
-      - id: ziti-controller-not
+      - id: controller-down
         cause: The controller is down or unreachable; the identity is not at fault.
-        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
         if: {text: [ziti controller is not available]}
       - cause: The controller rejected the API session or the credentials.
         if: {text: [not authorized, failed to authenticate, UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
           The identity was deleted or disabled, its certificate is not the one on record, or its auth policy forbids
           this method.
-        check: run `ziti edge list identities 'name="IDENTITY"' -j`.
+        check: run `ziti edge list identities 'name="<identity>"' -j`.
         if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
       - id: partially-authenticated
         cause: The client is waiting for an MFA code or a browser login.
@@ -112,7 +113,7 @@ signatures:
     steps:
       - repair: Submit an MFA code or complete the browser login.
         for: partially-authenticated
-      - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i FILE -o t`.
+      - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i <file> -o t`.
         for: ziti-context-disabled
       - repair: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
         for: configuration-invalid
@@ -120,33 +121,34 @@ signatures:
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         for: [not software-caused-connection, connect-fails]
-      - check: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
-        for: not ziti-controller-not or controller-unavailable
       - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        for: [not ziti-controller-not or controller-unavailable, peer-error-unknown]
+        for: [not controller-down or controller-unavailable, peer-error-unknown]
+      - check: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
+        for: not controller-down or controller-unavailable
       - repair: >-
-          If it was disabled by mistake, enable it with `POST identities/ID/enable` on the management API. If it was
-          deleted by mistake, recreate it with its role attributes.
-        for: not ziti-controller-not or controller-unavailable
+          If the identity was disabled by mistake, enable it with `POST identities/<id>/enable` on the management API.
+          If it was deleted by mistake, recreate it with its role attributes.
+        for: not controller-down or controller-unavailable
+        risky: true
       - repair: If the controller is reachable and the client does not recover, restart the client.
         warning: restarting drops the connections of all of its identities.
         for: not invalid-auth
       - check: Check whether the identity needs MFA or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-        for: not ziti-controller-not or controller-unavailable
+        for: not controller-down or controller-unavailable
       - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: not ziti-controller-not or controller-unavailable
+        for: not controller-down or controller-unavailable
       - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-        for: not ziti-controller-not or controller-unavailable
+        for: not controller-down or controller-unavailable
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
@@ -195,7 +197,7 @@ signatures:
       - cause: The API session expired while the device was asleep or offline.
       - cause: The controller lost the API session in a restart or restore.
       - cause: An administrator deleted the API session or the identity.
-        check: run `ziti edge list identities 'name="IDENTITY"'`.
+        check: run `ziti edge list identities 'name="<identity>"'`.
       - cause: The controller did not respond.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
@@ -260,7 +262,7 @@ signatures:
       - repair: Sign in again.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-      - repair: If this happens too often, lengthen the session's idle timeout at the identity provider.
+      - prevent: If this happens too often, lengthen the session's idle timeout at the identity provider.
     samples:
       match:
         - '(77)[      900.000]    WARN ziti-sdk:ext_oidc.c:1009 refresh_cb() oidc[staff] OIDC token refresh failed: 400 Bad Request [(null)] {"error": "invalid_grant"}'
@@ -337,9 +339,9 @@ signatures:
       - check: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: '@show-clock'
         run-on: the client and the controller
-      - repair: In Windows, turn on "Set time automatically" in the date and time settings.
+      - prevent: In Windows, turn on "Set time automatically" in the date and time settings.
         if: {platform: windows}
-      - repair: Enable NTP time synchronization in Linux.
+      - prevent: Enable NTP time synchronization in Linux.
         command: sudo timedatectl set-ntp true
         run-on: the host with the wrong clock
         warning: >-
@@ -425,7 +427,7 @@ signatures:
         run-on: the client (with sudo on Linux)
         versions: '>=1.3'
         for: redirect-uri-not
-      - check: If the identity provider accepts the login, find out why the controller rejects the token.
+      - investigate: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - check: Compare the signer's issuer, audience and claims property with the token.
@@ -542,12 +544,13 @@ signatures:
       - cause: The controller does not serve OIDC under this hostname; see `oidc-name-not-served`.
         check: repeat the request with another of the controller's hostnames.
     steps:
-      - repair: Request the OIDC discovery document, which should return 200.
+      - check: Request the OIDC discovery document, which should return 200.
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the client
       - repair: >-
-          Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is
-          wrong, correct it and restart the controllers one at a time.
+          If it does not, allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener
+          under `web` is wrong, correct it and restart the controllers one at a time.
         run-on: the controller's host
         warning: the controller does not start unless `edge.api.address` matches an address of the client API.
+        risky: true
     see-also: '`using OIDC authentication method` precedes this error.'

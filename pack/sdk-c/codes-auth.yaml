@@ -20,17 +20,18 @@ signatures:
       - cause: >-
           The identity was deleted or disabled, its certificate is not the one on record, or its auth policy forbids
           this method.
-        check: run `ziti edge list identities 'name="IDENTITY"' -j`.
+        check: run `ziti edge list identities 'name="<identity>"' -j`.
     steps:
-      - check: If the error persists, find the reason in the controller's log.
+      - investigate: If the error persists, find the reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - check: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
       - repair: >-
-          If it is disabled, enable it with `POST identities/ID/enable` on the management API; re-enrollment is not
-          needed.
+          If it was disabled by mistake, enable it with `POST identities/<id>/enable` on the management API;
+          re-enrollment is not needed.
         warning: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
+        risky: true
       - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - repair: Enroll with the new token, using a new identity file name.
@@ -60,7 +61,7 @@ signatures:
     steps:
       - repair: Wait a few seconds for `{quote:client-connected}`, which confirms that the identity has recovered.
         for: just-began
-      - check: If the error persists, read the preceding authentication messages.
+      - investigate: If the error persists, read the preceding authentication messages.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
     see-also: Before C SDK 0.33.0, this code was also used for every authentication failure.
@@ -131,7 +132,7 @@ signatures:
       - repair: Start MFA enrollment and add the secret to an authenticator app.
         command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
-      - check: Verify the enrollment with the first code.
+      - repair: Verify the enrollment with the first code.
         command: '@tunneler verify_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
         warning: >-
@@ -151,7 +152,7 @@ signatures:
     meaning: The entity was deleted or is no longer visible to this identity (error -29).
     causes:
       - cause: The entity was deleted or recreated, or a policy changed.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
     steps:
       - check: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
@@ -223,7 +224,7 @@ signatures:
       (ZITI_INVALID_AUTHENTICATOR_CERT, error -33).
     causes:
       - cause: The `--cert` file is not a certificate.
-        check: run `openssl x509 -in FILE -noout -subject`.
+        check: run `openssl x509 -in <file> -noout -subject`.
       - cause: The application is trying to renew with an outdated certificate.
     steps:
       - check: Check the certificate's subject and dates.
@@ -290,15 +291,16 @@ signatures:
     steps:
       - check: Check that the CA is registered, verified and enabled for enrollment.
         command: ziti edge list cas
-      - check: If the CA is unverified, verify it with its certificate and key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
-        run-on: the host that holds that CA's key
-        warning: do not copy the CA's private key to another host to do this.
-      - repair: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
       - repair: >-
           If you enroll without a one-time token and the CA is not listed or lacks the `A` flag, register it or enable
           its automatic enrollment.
         warning: anyone with a certificate from that CA can then create an identity.
+        risky: true
+      - repair: If the CA is unverified, verify it with its certificate and key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
+        run-on: the host that holds that CA's key
+        warning: do not copy the CA's private key to another host to do this.
+      - repair: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
 
   - id: sdk-code-missing-cert-claim
     title: Client certificate is missing the externalId claim
@@ -351,7 +353,7 @@ signatures:
     meaning: The account used to enroll already maps to an identity (error -40).
     causes:
       - cause: The user enrolled earlier on this or another device, or an administrator created the identity.
-        check: run `ziti edge list identities 'externalId="USER"'`.
+        check: run `ziti edge list identities 'externalId="<user>"'`.
     steps:
       - repair: Use the existing identity file instead of enrolling again.
         command: sudo ls -l /opt/openziti/etc/identities
@@ -377,6 +379,8 @@ signatures:
     steps:
       - repair: Create an identity and enroll with its token instead.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
+      - check: Check whether the signer allows enrollment.
+        command: ziti edge list ext-jwt-signers -j
       - repair: >-
           If all of the provider's users should get identities, enable enrollment on the signer. Use
           `--enroll-to-token` instead for clients that enroll without a certificate.
@@ -385,6 +389,7 @@ signatures:
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
           approval first. In 2.x, the update clears the signer's tags.
         versions: '>=2.0'
+        risky: true
       - repair: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
         versions: '>=2.0'
 

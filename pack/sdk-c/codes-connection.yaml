@@ -40,7 +40,7 @@ signatures:
     meaning: The identity has no usable edge router for this service (error -17).
     causes:
       - cause: No online router is allowed by both an edge router policy and a service edge router policy.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: >-
           If the line starts with `ch[N]`, that router did not answer the hello message or was removed from the
           client's list.
@@ -48,10 +48,6 @@ signatures:
     steps:
       - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - repair: If an allowed router is down and was not stopped on purpose, start it.
-        command: '@start ziti-router'
-        run-on: the router's host
-        for: stopped
       - repair: >-
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
           policy.
@@ -59,8 +55,11 @@ signatures:
         warning: >-
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: If an allowed router is down and was not stopped on purpose, start it.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: [router-offline, stopped]
 
   - id: sdk-code-service-unavailable
     title: Service is not available to the identity
@@ -76,7 +75,7 @@ signatures:
       -18).
     causes:
       - cause: The identity has no Dial or Bind policy, or the service was deleted or renamed.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: >-
           The client's session was rejected repeatedly, as shown by a preceding `failed to connect after N retries`.
     steps:
@@ -89,6 +88,7 @@ signatures:
         warning: >-
           this replaces all role attributes, so omitting one revokes its access; `ziti edge list identities` shows the
           current list. Check what else the new attribute grants.
+        risky: true
 
   - id: sdk-code-eof
     title: Peer closed the connection (ZITI_EOF)
@@ -162,7 +162,7 @@ signatures:
       - cause: >-
           A proxy or another server answered for the controller, as shown by a preceding
           `INVALID_CONTROLLER_RESPONSE`.
-        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
       - cause: The application has a bug.
     steps:
       - check: Check whether the identity is authenticated or is waiting for MFA or a browser login.
@@ -207,7 +207,7 @@ signatures:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
       - cause: The edge router connection dropped during the dial, as shown by a preceding `failed to connect [`.
     steps:
-      - repair: Troubleshoot the error after `reason=` in the preceding log line.
+      - investigate: Troubleshoot the error after `reason=` in the preceding log line.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 
@@ -259,6 +259,6 @@ signatures:
           ENROLLMENT_EXPIRED.
       - cause: If no such message precedes it, the client has a bug.
     steps:
-      - repair: Troubleshoot the code in the preceding `unmapped error code` message.
+      - investigate: Troubleshoot the code in the preceding `unmapped error code` message.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)

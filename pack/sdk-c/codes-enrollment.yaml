@@ -16,14 +16,15 @@ signatures:
     meaning: The client could not find or read the identity file (error -1).
     causes:
       - cause: The path is wrong, the file was moved or deleted, or the user lacks permission to read it.
-        check: run `ls -l FILE`.
+        check: run `ls -l <file>`.
     steps:
       - check: Check that the file exists and who owns it.
         command: sudo ls -l {.file|the full path of the identity file}
         run-on: the client
       - repair: If the file was moved or is unreadable, correct the path or its permissions.
         run-on: the client
-      - repair: If it was deleted, restore it from a backup such as `FILE.bak`; the private key is stored nowhere else.
+      - repair: >-
+          If it was deleted, restore it from a backup such as `<file>.bak`; the private key is stored nowhere else.
         run-on: the client
       - repair: If there is no backup, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -74,14 +75,13 @@ signatures:
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-      - repair: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
+      - check: Check that the identity exists and whether it has a pending enrollment.
+        command: ziti edge list enrollments 'true limit none'; ziti edge list identities 'name="{.identity}"'
+      - repair: If a pending enrollment blocks a new token with `ENROLLMENT_EXISTS`, delete it.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        risky: true # REVIEW
-        for: any
-      - check: Check that the identity exists and whether it has a pending enrollment.
-        command: ziti edge list enrollments 'true limit none'; ziti edge list identities 'name="{.identity}"'
+        risky: true
 
   - id: sdk-code-jwt-invalid-format
     title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)
@@ -131,7 +131,7 @@ signatures:
     causes:
       - cause: The controller is unreachable.
       - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
-        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+        check: run `openssl s_client -connect <host>:<port> -showcerts`.
     steps:
       - investigate: Read the preceding lines of the enrollment output for the underlying error.
       - check: Check which certificate is served at the controller's address.
@@ -155,7 +155,7 @@ signatures:
       - cause: The controller is unreachable, or the system trust store does not trust its certificate.
       - cause: The controller is too old to serve a network JWT.
     steps:
-      - repair: Request the network JWT, and correct the URL or the connection if that fails.
+      - check: Request the network JWT, and correct the URL or the connection if that fails.
         command: '@curl https://{.host}:{.port}/edge/client/v1/network-jwts'
         run-on: the client
       - repair: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
@@ -175,10 +175,10 @@ signatures:
     meaning: This token is for a third-party CA, and the client received no certificate to enroll with.
     causes:
       - cause: '`--cert` was omitted.'
-      - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert FILE` and `--key FILE` without `=`.
+      - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert <file>` and `--key <file>` without `=`.
     steps:
       - repair: >-
-          Enroll again with `--cert=FILE --key=FILE`, including the `=`, using the certificate from that CA and its
+          Enroll again with `--cert=<file> --key=<file>`, including the `=`, using the certificate from that CA and its
           key.
 
   - id: sdk-code-key-generation-failed
@@ -207,7 +207,7 @@ signatures:
     meaning: The key needed for enrollment or authentication could not be read (error -11).
     causes:
       - cause: The file is unreadable or does not contain a key.
-        check: run `ls -l FILE`.
+        check: run `ls -l <file>`.
       - cause: The key is in a keychain or hardware security module that is unavailable or belongs to another host.
     steps:
       - check: Check that the file exists, is readable by the client and contains a key.

@@ -23,7 +23,7 @@ signatures:
       The connection was aborted during the TLS handshake, so the client could not call the controller's API.
     causes:
       - cause: The client does not trust the controller's CA. Enrollment by URL relies on the system trust store.
-        check: run `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
+        check: run `openssl s_client -connect <host>:<port> -showcerts </dev/null`.
         if: {state: tls-fails}
       - cause: The certificate has expired, or the client's clock is wrong.
         check: compare the certificate's dates with `date -u`.
@@ -39,19 +39,20 @@ signatures:
         run-on: the client
         for: tls-fails
       - repair: >-
-          If it has expired, renew it: see `zlog rules show recipe-controller-certificate`. If a proxy or antivirus
-          product issued it, exempt the address from TLS inspection.
-        for: tls-fails
+          If the certificate has expired, renew it: see `zlog rules show recipe-controller-certificate`. If a proxy or
+          antivirus product issued it, exempt the address from TLS inspection.
+        for: [tls-fails, not clock-wrong]
       - repair: >-
           If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
         run-on: the client
         warning: >-
           install only a CA that you received from the network administrator; the host will trust everything that it
           signs.
-        for: tls-fails
-      - check: If the certificate is valid and trusted, check the client's clock.
+        for: [tls-fails, not clock-wrong]
+      - check: Check the client's clock, and correct it if it is wrong.
         command: '@show-clock'
         run-on: the client
+        for: clock-wrong
     see-also: >-
       At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.
 
@@ -80,7 +81,7 @@ signatures:
     causes:
       - cause: The TLS handshake failed.
         if: {text: [software caused connection abort], state: tls-fails}
-      - id: unknown-node-or
+      - id: name-unknown
         cause: The controller's hostname does not resolve.
         if: {text: [unknown node or service], state: dns-fails}
       - cause: No connection to the API port could be opened.
@@ -88,24 +89,25 @@ signatures:
       - id: unknown-system-error
         cause: On Windows, a local firewall or another VPN client is blocking the socket.
         if: {text: [Unknown system error -10013], state: connect-fails}
-      - {id: unknown-node-or-service, if: {text: [unknown node or service, temporary failure]}}
+      - {id: lookup-failed, if: {text: [unknown node or service, temporary failure]}}
     steps:
       - repair: Restore the DNS record of the controller's hostname, or fix the client's resolver.
-        for: unknown-node-or
+        for: name-unknown
       - repair: Allow the tunneler through the Windows firewall, or quit the other VPN client.
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
         for: unknown-system-error
-        risky: true # REVIEW
+        risky: true
+      - repair: If the controller is stopped, start it.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+        for: [not lookup-failed, connect-fails, stopped]
       - check: Test the controller's API.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        for: not unknown-node-or-service
-      - check: Check that the controller is running.
-        command: '@status ziti-controller'
-        run-on: the controller's host
-        for: [not unknown-node-or-service, connect-fails]
-      - repair: Start the controller if it is stopped; otherwise open its API port in the firewalls on the path.
-        for: [not unknown-node-or-service, connect-fails]
+        for: not lookup-failed
+      - repair: If the controller is running but the test fails, open its API port in the firewalls on the path.
+        for: [not lookup-failed, connect-fails]
+        risky: true
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
   - id: client-controller-list-not-updated
@@ -157,13 +159,13 @@ signatures:
       Requests to all known controllers failed, so the client could not authenticate or refresh its sessions.
     causes:
       - cause: The client's network is down, in which case all of its identities are affected.
-        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
       - cause: The controllers are down or have moved to a new address.
     steps:
       - check: Check that a controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-      - repair: If it is not, restore the network or start the controller; the client retries automatically.
+      - repair: If none is, restore the network or start the controller; the client retries automatically.
         command: '@start ziti-controller'
         run-on: the controller's host
       - repair: If the controller has moved, point its old DNS name at the new address and keep that name in its SANs.
@@ -194,7 +196,7 @@ signatures:
     meaning: The controller URL is missing or malformed, so the identity does not start and the client does not retry.
     steps:
       - repair: >-
-          Back up the identity file, then set `ztAPI` and each `ztAPIs` entry to `https://HOST:PORT/edge/client/v1`.
+          Back up the identity file, then set `ztAPI` and each `ztAPIs` entry to `https://<host>:<port>/edge/client/v1`.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
         run-on: the client (Linux package)
         warning: keep the backup; the file holds the only copy of the private key.
@@ -226,10 +228,10 @@ signatures:
     meaning: The client could not establish a TLS connection.
     causes:
       - cause: If all clients fail, the server's certificate has expired or was issued by an untrusted CA.
-        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+        check: run `openssl s_client -connect <host>:<port> -showcerts`.
         if: {state: tls-fails}
       - cause: If only clients on one network fail, a proxy or antivirus product is intercepting TLS.
-        check: run `openssl s_client -connect HOST:PORT -showcerts` from that network.
+        check: run `openssl s_client -connect <host>:<port> -showcerts` from that network.
         if: {state: tls-fails}
       - cause: If only clients that were offline for a long time fail, they missed a CA rotation.
         if: {state: tls-fails}
@@ -243,9 +245,9 @@ signatures:
       - repair: If the server's own certificate has expired or is untrusted, reissue it from the network's CA.
         run-on: that controller or router
         for: tls-fails
-      - repair: Re-enroll a client only if it was offline during a CA rotation.
-        risky: true # REVIEW
-        for: any
+      - check: If only some clients fail, check whether they were offline during a CA rotation.
+      - repair: If a client missed the rotation, re-enroll it.
+        risky: true
     see-also: The server logs a matching handshake error at the same time.
 
   - id: client-ca-not-loaded
@@ -320,7 +322,7 @@ signatures:
         if: {text: [METHOD_NOT_ALLOWED, COULD_NOT_PARSE_BODY]}
       - id: invalid-field
         cause: The identity no longer has permission to dial or bind the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [INVALID_FIELD]}
       - id: enrollment-expired
         cause: The enrollment token has expired.
@@ -343,7 +345,7 @@ signatures:
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
         for: enrollment-expired
-        risky: true # REVIEW
+        risky: true
       - repair: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         for: enrollment-expired
@@ -377,7 +379,7 @@ signatures:
     resolved-meaning: The responses were not valid controller API output, so the requests failed.
     causes:
       - cause: A proxy, load balancer or captive portal responded instead of the controller.
-        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
       - cause: The address or port in the identity file belongs to a different service.
       - cause: The client is much older than the controller.
     steps:

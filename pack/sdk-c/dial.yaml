@@ -25,13 +25,13 @@ signatures:
         cause: >-
           The identity has no Dial permission, or the service was deleted; see the preceding `not authorized to Dial`
           or `is not available for`.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [service not available]}
       - cause: The identity was not authenticated at the time.
         if: {text: [invalid state]}
       - id: ziti-edge-router
         cause: The identity and the service have no online edge router in common.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [ziti edge router is not available]}
       - id: failed-posture-check
         cause: The device fails one of the policy's posture checks.
@@ -49,8 +49,10 @@ signatures:
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         for: service-not-available
-        risky: true # REVIEW
-      - repair: Start an edge router that the identity and the service are both allowed to use, or allow them one.
+        risky: true
+      - repair: >-
+          Start an edge router that the identity and the service are both allowed to use. If there is none, review their
+          edge router policies.
         for: ziti-edge-router
       - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
         for: failed-posture-check
@@ -68,7 +70,7 @@ signatures:
     retried: {success: [client-reached-router]}
     meaning: The application's `Ziti_connect` call failed for the reason in parentheses.
     steps:
-      - repair: Troubleshoot the error in the preceding lines of the application's log, which name the service.
+      - investigate: Troubleshoot the error in the preceding lines of the application's log, which name the service.
         run-on: the client
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
@@ -92,15 +94,15 @@ signatures:
     resolved-meaning: No identity was hosting the service, or none was bound under the requested instance ID.
     causes:
       - cause: The hosting tunneler or application is stopped, unauthenticated or not connected to a router.
-        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        check: run `ziti edge list terminators 'service.name="<service>"'`.
       - cause: The hosting identity has no Bind policy, or the service has no host config.
-        check: run `ziti edge policy-advisor services SERVICE -q`.
+        check: run `ziti edge policy-advisor services <service> -q`.
         after: [write-service-policy, dial-policy-changed]
       - id: for-instance-id
         cause: >-
           No terminator matches the intercept config's `dialOptions.identity`. An empty instance ID means that every
           host binds with a name but the client requested none.
-        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        check: run `ziti edge list terminators 'service.name="<service>"'`.
         if: {text: [for instanceId]}
     steps:
       - check: List the service's terminators and their identities.
@@ -108,12 +110,13 @@ signatures:
       - repair: If there are none, start the hosting tunneler or application.
         command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
-      - check: If it is already running, check that its identity has Bind permission.
+        for: stopped
+      - check: If the hosting tunneler is running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
       - repair: If the identity should host the service but lacks permission, create a Bind policy.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
         warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
-        risky: true # REVIEW
+        risky: true
       - check: Check that the service has a host config, which tunnelers require.
         command: ziti edge list service configs {service} -j
       - repair: >-
@@ -150,7 +153,8 @@ signatures:
       - repair: Start the router, or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
-      - repair: Give the hosting identity access to a second router for redundancy.
+        for: stopped
+      - prevent: For redundancy, host the service through a second router.
     see-also: The controller logs the routers' disconnects shortly before.
 
   - id: client-dial-circuit-failed
@@ -175,7 +179,7 @@ signatures:
         cause: A router on the path did not respond in time.
         if: {text: [timeout creating routes]}
       - cause: The hosting application had just disconnected, leaving a stale terminator.
-        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        check: run `ziti edge list terminators 'service.name="<service>"'`.
         if: {text: [host for terminator address … not found]}
     steps:
       - investigate: Find the failed connection in the hosting tunneler's log.
@@ -189,13 +193,13 @@ signatures:
       - check: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
         for: not timeout-creating-routes
-      - repair: Start the backend server, or correct its address in the host config.
-        warning: the host config applies to every host of the service, so a mistake breaks all of them.
-        for: [not timeout-creating-routes, server-down]
-      - check: Test that address and port.
+      - check: Test the backend server's address and port.
         command: '@test-port {.address} {.port}'
         run-on: the host of the hosting tunneler or router
         for: not timeout-creating-routes
+      - repair: If that fails, start the backend server, or correct its address in the host config.
+        warning: the host config applies to every host of the service, so a mistake breaks all of them.
+        for: [not timeout-creating-routes, server-down]
     see-also: >-
       `[c/…]` and `[s/…]` hold the `circuitId`, and `[r/…]` the `routerId`, used in controller and router logs. The
       hosting tunneler logs `connect to … failed` with the service name and the client's identity.
@@ -224,8 +228,10 @@ signatures:
       - check: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
+        for: stopped
       - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
+        for: router-offline
       - repair: >-
           Start the controller, or restore the router's connection to it. Leave routers and clients running so that
           existing connections survive.
@@ -249,7 +255,7 @@ signatures:
     meaning: The edge router rejected the dial.
     causes:
       - cause: The Dial policy was deleted or has not reached the router yet.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [no policies provide access]}
       - id: policies-failed
         cause: The device fails an MFA, process, OS, domain or MAC posture check.
@@ -258,14 +264,14 @@ signatures:
     steps:
       - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - check: Review the posture checks and bring the device into compliance.
-        command: ziti edge list posture-checks 'true limit none'
-        for: policies-failed
       - repair: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not policies-failed
-        risky: true # REVIEW
+        risky: true
+      - check: Review the posture checks and bring the device into compliance.
+        command: ziti edge list posture-checks 'true limit none'
+        for: policies-failed
     see-also: >-
       The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with
       legacy ones, the client logs `failed to get 'Dial' session`.
@@ -288,7 +294,7 @@ signatures:
       API session.
     causes:
       - cause: The identity's policies or posture changed.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The API session expired, for example during sleep.
     steps:
       - repair: Retry the connection.
@@ -322,23 +328,21 @@ signatures:
     causes:
       - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
       - cause: Every router allowed for the identity and the service is offline.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {state: router-offline}
       - cause: A router was just added or replaced, and the client's list is stale.
     steps:
       - check: Check that the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - repair: >-
-          If they do, make that router's advertised address reachable from the client. If it was just added or
-          replaced, turn the identity off and on.
       - repair: If they have no router in common, allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        risky: true # REVIEW
-        for: any
-      - repair: Allow the service to use the same router.
+        risky: true
+      - repair: If the service is not allowed on that router either, allow it.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: >-
+          If they have a router in common, make its advertised address reachable from the client. If it was just added
+          or replaced, turn the identity off and on.
       - check: Look up the common router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - check: Test that address, and fix DNS or the firewall if it is unreachable.
@@ -366,6 +370,7 @@ signatures:
       - check: Check that the hosting identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - repair: If they have none, start an allowed router or allow them an online one.
+        risky: true
       - repair: If they have one, make its advertised address reachable from the hosting application.
     samples:
       match:
@@ -386,7 +391,7 @@ signatures:
       The client sent the dial to an edge router but got no reply before its timeout, which is 10 seconds by default.
     causes:
       - cause: The hosting application or its backend server is slow.
-        check: identify it with `ziti edge list terminators 'service.name="SERVICE"'`.
+        check: identify it with `ziti edge list terminators 'service.name="<service>"'`.
       - cause: The controller is slow to create circuits.
       - cause: The router has lost its control channel; `could not find waiter for reply_to` follows 20 seconds later.
         check: the router logs `failed to dial fabric` with `timeout waiting for message reply`.
@@ -398,7 +403,7 @@ signatures:
       - check: If the dial never arrived there, check the controller.
         command: '@status ziti-controller'
         run-on: the controller's host
-      - check: If it did arrive, find out why the backend server is slow to accept connections.
+      - investigate: If the dial arrived, find out why the backend server was slow to accept connections.
     see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
       `conn[Z.N/…]`. ziti-edge-tunnel 1.18 ignores the intercept config's `dialOptions.connectTimeoutSeconds`.
@@ -423,7 +428,7 @@ signatures:
       - check: Check whether the identity is waiting for MFA or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-      - check: If it is not, read the preceding log lines to find out why authentication failed.
+      - investigate: If no login was pending, read the preceding log lines to find out why authentication failed.
     see-also: '`ziti dial failed: invalid state` follows.'
 
   - id: client-dial-not-permitted
@@ -439,16 +444,16 @@ signatures:
     meaning: The identity has only Bind permission for the service, or cannot see it at all.
     causes:
       - cause: No Dial policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service was deleted or renamed.
-        check: run `ziti edge list services 'name="SERVICE"'`.
+        check: run `ziti edge list services 'name="<service>"'`.
     steps:
       - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q
       - repair: If the identity should have access, create a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
-        risky: true # REVIEW
+        risky: true
     see-also: The dial never reaches a router, and the controller logs nothing at INFO level.
 
   - id: client-session-refused
@@ -471,7 +476,7 @@ signatures:
     causes:
       - id: no-edge-routers
         cause: The policies give the identity and the service no edge router in common.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: invalid-posture
         cause: The device fails one of the policy's posture checks.
@@ -482,7 +487,7 @@ signatures:
         if: {text: [UNAUTHORIZED]}
       - id: not-found
         cause: The service was deleted or removed from the Dial policy.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - id: controller-unavailable
         cause: The controller did not respond.
@@ -496,19 +501,23 @@ signatures:
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         for: not-found
-        risky: true # REVIEW
+        risky: true
       - repair: Start the controller, or restore the client's connection to it.
         for: controller-unavailable
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - repair: Allow the identity to use an online router.
+        for: not no-edge-routers
+      - check: Find out whether it is the identity or the service that has no router.
+        command: ziti edge policy-advisor identities {.identity} {service} -q
+        for: no-edge-routers
+      - repair: If the identity has no router, allow it to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
         for: no-edge-routers
-        risky: true # REVIEW
-      - repair: Allow the service to use the same router.
+        risky: true
+      - repair: If the service is not allowed on the identity's routers, allow it on one of them.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
         for: no-edge-routers
-        risky: true # REVIEW
+        risky: true
     see-also: In C SDK 1.3.3 and later, `API request[/sessions] failed code[…]` precedes this error.
 
   - id: client-dial-no-routers-for-service
@@ -526,21 +535,19 @@ signatures:
         check: run `ziti edge list edge-routers`.
         if: {state: router-offline}
       - cause: The edge router policy or service edge router policy no longer matches any router.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
     steps:
       - check: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+      - repair: If the identity has no router, allow it to use an online one.
+        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
+        risky: true
+      - repair: If the service is not allowed on the identity's routers, allow it on one of them.
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
+        risky: true
       - repair: If a common router is down, start it.
         command: '@start ziti-router'
         run-on: that router's host
         for: [router-offline, stopped]
-      - repair: If there is no common router, allow the identity to use an online one.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        risky: true # REVIEW
-        for: any
-      - repair: Allow the service to use the same router.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-        risky: true # REVIEW
-        for: any
     see-also: '`ziti dial failed: ziti edge router is not available` follows.'

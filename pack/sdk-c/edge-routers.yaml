@@ -40,7 +40,7 @@ signatures:
         check: run `ziti edge list edge-routers`.
         if: {state: connect-fails}
       - cause: The router's advertised address does not resolve or is unreachable from the client.
-        check: run `ziti edge list edge-routers 'name="ROUTER"' -j`.
+        check: run `ziti edge list edge-routers 'name="<router>"' -j`.
         if: {state: connect-fails}
       - cause: The TLS handshake failed; the preceding `tlsuv` message gives the reason.
         if: {state: tls-fails}
@@ -49,22 +49,31 @@ signatures:
     steps:
       - check: Check whether the router is online, and find its advertised address.
         command: ziti edge list edge-routers 'name="{router}"' -j
-      - repair: >-
-          If it is offline, start it. If it is online, open that port or correct `advertise` in its edge listener and
-          restart it.
+      - repair: If the router is offline, start it.
         run-on: '{router|the router''s host}'
+        for: [connect-fails, stopped, not loopback]
+      - check: Test the address from the client.
+        command: '@test-port {.host} {.port}'
+        run-on: the client
+        for: [connect-fails, not loopback]
+      - repair: >-
+          If the router is running but the test fails, fix DNS, open that port, or correct `advertise` in its edge
+          listener and restart it.
+        run-on: "{router|the router's host}"
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
-        for: connect-fails
-        risky: true # REVIEW
+        for: [connect-fails, not loopback]
+        risky: true
       - repair: If the router was replaced and the client keeps dialing the old one, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
         for: connection-refused
-      - check: Test the address, and fix DNS or the firewall if it is unreachable.
-        command: '@test-port {.host} {.port}'
-        run-on: the client
-        for: connect-fails
+      - repair: >-
+          If the router advertises a loopback address, set `advertise` in its edge listener to one that clients can
+          reach, and restart it.
+        run-on: "{router|the router's host}"
+        warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
+        for: loopback
       - repair: Ignore the error if that address is meant only for other sites.
     see-also: >-
       A deleted router stays in the client's list until the next refresh, 10 seconds by default in the tunneler.
@@ -90,7 +99,8 @@ signatures:
     steps:
       - repair: Wait a minute for the client to reconnect.
         for: just-began
-      - check: If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
+      - investigate: >-
+          If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
 
   - id: client-edge-router-lost
     title: Client disconnected from an edge router
@@ -127,10 +137,13 @@ signatures:
         command: '@log-recent ziti-router 1h'
         run-on: '{router|that router''s host}'
         for: peer-error-unknown
-      - check: If it rejects tokens as expired, check its clock, and correct it.
+      - check: If the router rejects tokens as expired, check its clock, and correct it.
         command: '@show-clock'
         run-on: '{router|that router''s host}'
-      - repair: If the router is stopped, start it. If it logged nothing, check the client's network.
+      - repair: If the router is stopped, start it.
+        run-on: "{router|that router's host}"
+        for: stopped
+      - check: If the router logged nothing, or the client lost several routers, check the client's own network path.
 
   - id: client-edge-router-hung-up
     title: Edge router connection closed before the hello response
@@ -154,7 +167,7 @@ signatures:
     steps:
       - repair: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
         for: just-began
-      - check: If the error persists, read the router's log.
+      - investigate: If the error persists, read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
 
@@ -213,8 +226,11 @@ signatures:
     steps:
       - repair: Wait for the client to reconnect.
         for: just-began
-      - repair: If this recurs at regular intervals, raise the idle timeout on the firewall.
-      - check: If other clients are affected, read the router's log.
+      - check: If the client lost several routers, check its own network path for packet loss.
+        command: ping -c 20 {.router-address|the address of an edge router}
+        run-on: the client
+      - prevent: If this recurs at regular intervals, raise the idle timeout on the firewall.
+      - investigate: If other clients are affected, read the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
 

@@ -15,7 +15,7 @@ signatures:
       stopped before using the token.
     causes:
       - cause: A proxy, antivirus product or load balancer is presenting its own certificate.
-        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+        check: run `openssl s_client -connect <host>:<port> -showcerts`.
       - cause: The controller serves a public certificate from `alt_server_certs` under the name in the token.
         check: the issuer is a public CA.
       - cause: The key of the controller's server certificate was replaced after the token was issued.
@@ -54,7 +54,7 @@ signatures:
         check: a preceding line has `unknown node or service`.
         if: {state: dns-fails}
       - cause: The controller is down, or a firewall or proxy blocks its port.
-        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
         if: {state: connect-fails}
       - cause: A different server responded, as shown by a preceding `failed to verify JWT signature`.
     steps:
@@ -62,8 +62,9 @@ signatures:
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
       - repair: >-
-          Fix DNS or add a hosts entry if the name does not resolve; otherwise start the controller or open its port.
-        risky: true # REVIEW
+          If the name does not resolve, fix DNS or add a hosts entry. If the connection fails, start the controller or
+          open its port.
+        risky: true
       - repair: Enroll again with the same token.
 
   - id: enroll-refused
@@ -114,22 +115,24 @@ signatures:
       - check: Check that the certificate's CA is registered and verified.
         command: ziti edge list cas
         for: cert-failed-validation
-      - repair: Register and verify that CA, and enable it for enrollment.
+      - repair: If it is not, and you trust that CA, register and verify it, and enable it for enrollment.
         warning: with automatic enrollment (`--autoca`), anyone with a certificate from that CA can create an identity.
         for: cert-failed-validation
+        risky: true
       - repair: Issue a separate key and certificate for this device, and enroll with them.
         for: cert-in-use
       - repair: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         for: [not cert-in-use or missing-cert-claim or failed-validation, any]
-      - repair: >-
-          If that returns `ENROLLMENT_EXISTS`, delete the old enrollment, using its ID from `ziti edge list
-          enrollments`, and retry.
+      - check: If that returns `ENROLLMENT_EXISTS`, find the identity's old enrollment.
+        command: ziti edge list enrollments 'true limit none'
+        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
+      - repair: If there is one, delete it and issue the token again.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
-        risky: true # REVIEW
+        for: not cert-in-use or missing-cert-claim or failed-validation
+        risky: true
 
   - id: enroll-input-unusable
     symptom: true
@@ -178,13 +181,13 @@ signatures:
       - repair: Download or copy the enrollment token again, and enroll with that file.
         run-on: the client
         for: lacks-dot
-      - repair: Enroll again with `--cert=FILE --key=FILE`, using the certificate from that CA and its key.
+      - repair: Enroll again with `--cert=<file> --key=<file>`, using the certificate from that CA and its key.
         run-on: the client
         for: key-required
       - repair: Issue a one-time token and enroll with it instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         for: requires-v2-0
-      - repair: Enroll again with `--jwt=FILE` or `--url=URL`.
+      - repair: Enroll again with `--jwt=<file>` or `--url=<url>`.
         for: controller-url-required
       - repair: Enroll again with `--key` set to a readable private key.
         for: provided-key

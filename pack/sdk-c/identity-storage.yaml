@@ -146,12 +146,11 @@ signatures:
         command: pkcs11-tool --module {.driver|the PKCS11 driver library} --login --list-objects
         run-on: the client
         warning: repeated attempts with a wrong PIN can lock the token.
-      - repair: Correct the `pkcs11://` URI in the identity file or the `--key` option.
-        warning: a wrong PIN in the URI can lock the token, because every start retries it.
-      - repair: If the key is lost, re-enroll the device with a new enrollment token.
+      - repair: If the key is no longer on the token, re-enroll the device with a new enrollment token.
         run-on: the client
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: If the key is there, correct the `pkcs11://` URI in the identity file or the `--key` option.
+        warning: a wrong PIN in the URI can lock the token, because every start retries it.
 
   - id: client-address-of-no-service
     title: No service matches the dialed address
@@ -165,18 +164,20 @@ signatures:
     meaning: None of the identity's services has this hostname and port in its intercept.v1 config.
     causes:
       - cause: No Dial policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service's intercept.v1 config has a different hostname or port.
     steps:
       - check: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - repair: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+      - repair: >-
+          If the identity should have access, add what is missing: a Dial policy for it, or the address and port in the
+          service's intercept.v1 config.
         warning: >-
           a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
           narrows it and revokes access for others. Create another policy instead.
-        risky: true # REVIEW
+        risky: true
 
   - id: tunneler-diverter-missing
     title: 'Tunneler exited: diverter binary or interface not found'
@@ -239,9 +240,11 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops all connections through the tunneler.
-      - repair: If the error persists, upgrade the client and then the router.
-      - repair: If your security policy allows it, temporarily remove the posture check from the service policy.
+      - prevent: If the error persists, upgrade the client and then the router.
+      - check: If you cannot upgrade yet, check whether your security policy allows access without this posture check.
+      - repair: If it does, temporarily remove the posture check from the service policy.
         warning: this admits devices that would fail the check.
+        risky: true
       - repair: Restore the posture check once the client and router are upgraded.
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]
 
@@ -270,17 +273,18 @@ signatures:
     steps:
       - check: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks 'true limit none'
+      - repair: If the device should be allowed, add its reported value (`given`) to the posture check.
+        warning: >-
+          this admits every device that reports the same value. The CLI replaces the whole list, so repeat the
+          existing values, or other devices lose access.
+        for: not mfa-never-been
+        risky: true
       - repair: >-
           Bring the device into compliance, for example by starting the required process or updating the operating
           system.
       - repair: Enter a new MFA code. If there is no prompt, turn the identity off and on.
         run-on: the client
         for: mfa-never-been
-      - repair: If the device should be allowed, add its reported value (`given`) to the posture check.
-        warning: >-
-          this admits every device that reports the same value. The CLI replaces the whole list, so repeat the
-          existing values, or other devices lose access.
-        for: not mfa-never-been
 
   - id: client-second-factor-not-asked
     title: MFA code was submitted with no authentication in progress
@@ -318,7 +322,7 @@ signatures:
     causes:
       - cause: The address is mistyped in the identity file, the command or a service's `intercept.v1` config.
     steps:
-      - repair: Correct the logged address at its source. A controller URL has the form `https://HOST:PORT`.
+      - repair: Correct the logged address at its source. A controller URL has the form `https://<host>:<port>`.
 
   - id: client-join-by-address-failed
     title: Enrollment by controller URL failed
@@ -336,7 +340,7 @@ signatures:
     meaning: The client was given a URL instead of an enrollment token, and could not obtain an identity from it.
     causes:
       - cause: The URL is unreachable, or the host does not trust its certificate.
-        check: run `curl https://HOST:PORT/edge/client/v1/version`.
+        check: run `curl https://<host>:<port>/edge/client/v1/version`.
         if: {text: [failed to fetch, failed to bootstrap]}
       - id: authentication-failed
         cause: The browser login was rejected or not completed.
@@ -384,7 +388,7 @@ signatures:
     causes:
       - id: no-service
         cause: The service does not exist, or the identity is not allowed to dial it.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: ['no service[']}
       - id: ziti-handle
         cause: The identity was never loaded or has been closed.
@@ -396,11 +400,11 @@ signatures:
       - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         for: no-service
-      - repair: If it does not, add the identity to a Dial policy for the service.
+      - repair: If it does not but should, add the identity to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         for: no-service
-        risky: true # REVIEW
+        risky: true
       - repair: Make the application load its identity before it connects, and keep that identity open.
         for: ziti-handle
       - repair: Retry the connection, and report the error to the application's developers if it recurs.
@@ -452,8 +456,16 @@ signatures:
       - check: List the network interfaces.
         command: ip -br link
         run-on: the client (Linux)
-      - repair: Correct the interface name with `--pcap-iface`, or run the tunneler as root or with CAP_NET_RAW.
-        risky: true # REVIEW
+        for: not not-supported-on
+      - repair: If the interface is not listed, correct its name with `--pcap-iface`.
+        for: not not-supported-on
+      - check: If the interface exists, check the tunneler's user and capabilities.
+        command: systemctl show ziti-edge-tunnel -p User -p AmbientCapabilities
+        run-on: the client (Linux package)
+        for: not not-supported-on
+      - repair: If it has neither root nor CAP_NET_RAW, grant it that capability.
+        for: not not-supported-on
+        risky: true
 
   - id: client-layer-two-address-unknown
     title: Tunneler cannot read the MAC address of its layer 2 interface

@@ -58,7 +58,7 @@ signatures:
         command: sudo chown ziti:ziti {.file|the full path of the identity file} && sudo chmod 0660 {.file|the full path of the identity file}
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
-        risky: true # REVIEW
+        risky: true
       - repair: Restart the tunneler to reload the file.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -196,7 +196,7 @@ signatures:
       - repair: Free disk space if needed, and restore the tunneler's ownership of the identity files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-        risky: true # REVIEW
+        risky: true
       - check: Find the ID of the identity's authenticator.
         command: ziti edge list authenticators 'identity.name="{.identity}"'
       - repair: Request another certificate renewal (controller and CLI 1.6.2 and later).
@@ -267,15 +267,15 @@ signatures:
       - cause: The service account lacks write permission on the file or its directory.
         check: run `sudo ls -la /opt/openziti/etc/identities`.
       - cause: The container has no volume or a read-only one.
-        check: run `docker inspect CONTAINER`.
+        check: run `docker inspect <container>`.
     steps:
       - check: Check who owns the identity directory and files.
         command: sudo ls -la /opt/openziti/etc/identities
         run-on: the client (Linux package)
-      - repair: Restore the tunneler's ownership of the directory and files.
+      - repair: If the tunneler's user cannot write them, restore its ownership of the directory and files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
-        risky: true # REVIEW
+        risky: true
       - repair: If the tunneler runs in a container, copy the identity out of it first.
         command: docker cp {.container}:/ziti-edge-tunnel .
         run-on: the container host
@@ -331,10 +331,10 @@ signatures:
       - check: Check that the user running the client can access the key.
         run-on: the client
       - repair: If it cannot, run the client as the user who enrolled it, or grant read access to the key file.
+        risky: true
       - repair: If the key is lost, re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true # REVIEW
-        for: any
+        risky: true
 
   - id: client-key-not-created
     title: Client could not create a private key

@@ -197,7 +197,7 @@ signatures:
     meaning: An API request could not connect or was interrupted, which delays authentication and service updates.
     causes:
       - cause: The host has no network connection, or its DNS server is not responding.
-        check: run `getent hosts HOST`.
+        check: run `getent hosts <host>`.
         if: {state: dns-fails}
       - cause: The controller is down or has moved to a new address.
         if: {state: connect-fails}
@@ -231,7 +231,7 @@ signatures:
     meaning: The identity file, or a certificate or key that it references, could not be loaded.
     causes:
       - cause: An interrupted enrollment left an empty or partial file.
-        check: run `ls -l IDENTITY.json`.
+        check: run `ls -l <identity>.json`.
       - cause: The file was moved and still references the old certificate and key paths.
       - cause: The certificate was replaced without its key.
         confirmed-by: [no certificate matching the private key, leaf certificate matching, cert/key mismatch]
@@ -264,7 +264,7 @@ signatures:
       - cause: The hosting application could not reach the backend server.
         check: read its log at the same time.
       - cause: The service has no terminators, or this identity has no access to it.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
     steps:
       - investigate: Compare the error after `reason=` with the hosting application's log at the same time.
         run-on: the hosting tunneler's host

@@ -32,15 +32,18 @@ signatures:
       - check: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
         for: unauthorized
-      - repair: If it does, upgrade the client; newer versions enroll in MFA during authentication.
-        run-on: the client
-        for: unauthorized
-      - check: If you cannot upgrade, note the current policy, assign one without MFA and have the user enroll in MFA.
+      - repair: >-
+          If it does and you cannot upgrade the client, note the current policy, assign one without MFA and have the
+          user enroll in MFA.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
         for: unauthorized
+        risky: true
       - repair: After the user has enrolled, restore the original policy.
         command: ziti edge update identity {.identity} --auth-policy {.original|the original auth policy}
+        for: unauthorized
+      - repair: To avoid that workaround, upgrade the client; newer versions enroll in MFA during authentication.
+        run-on: the client
         for: unauthorized
       - check: Check that the identity is connected to the controller.
         command: '@tunneler tunnel_status'
@@ -79,7 +82,7 @@ signatures:
         command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         for: enroll-event
-      - check: Verify the enrollment with the app's first code.
+      - repair: Verify the enrollment with the app's first code.
         command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         for: enroll-event
@@ -89,10 +92,10 @@ signatures:
         for: not enroll-event
       - repair: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
         for: not enroll-event
-      - repair: If the host is unattended, assign an auth policy without MFA and remove the identity's MFA enrollment.
+      - check: Check whether the host runs unattended, so that no user can enter a code.
+      - repair: If it does, assign an auth policy without MFA and remove the identity's MFA enrollment.
         warning: anyone who copies the identity file can then authenticate without a code.
-        risky: true # REVIEW
-        for: any
+        risky: true
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:727 on_event() ztx[/ids/laptop.json] enrollment requested for an identity already enrolled in MFA; requesting a code instead'

@@ -29,7 +29,7 @@ signatures:
         check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
       - cause: The identity was deleted, disabled or re-enrolled elsewhere, or its certificate has expired.
         check: >-
-          run `ziti edge list identities 'name="IDENTITY"' -j`, and `openssl x509 -noout -enddate` on the identity's
+          run `ziti edge list identities 'name="<identity>"' -j`, and `openssl x509 -noout -enddate` on the identity's
           certificate.
         confirmed-by: [INVALID_AUTH, 401]
       - cause: The cluster has no leader, or the controller is rate limiting authentication.
@@ -87,9 +87,9 @@ signatures:
         cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
         check: review the controller's `web` section.
         if: {text: [status 400]}
-      - {id: 404-2, if: {text: ['404', dial tcp, x509]}}
+      - {id: no-server-error, if: {text: ['404', dial tcp, x509]}}
     steps:
-      - repair: Request the OIDC discovery document, which should return 200.
+      - check: Request the OIDC discovery document, which should return 200.
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
       - repair: If it returns 404 only for this hostname or port, point the client at the listener's `address`.
@@ -107,8 +107,9 @@ signatures:
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`. Restarting a standalone controller interrupts authentication.
         for: status-400
-      - check: If it returns a server error, find the reason in the log of the controller or its proxy.
-        for: not 404-2
+      - investigate: >-
+          If the request failed with a server error, find the reason in the log of the controller or its proxy.
+        for: not no-server-error
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
       `edge-oidc` automatically only if no listener has it (openziti/ziti#4185, reported in 2.0.0 and open as of
@@ -139,7 +140,7 @@ signatures:
       - cause: The API session expired while the host was asleep.
         check: the preceding timestamps show a gap.
       - cause: The service was deleted, or access to it was revoked.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [failed to refresh session for …]}
     steps:
       - check: If the errors last more than a few minutes, check that the controller is reachable.
@@ -179,6 +180,7 @@ signatures:
         for: failed-unmarshal
       - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
+        for: router-offline
       - repair: If the errors persist, start the router or restore the network path to it.
     samples:
       match:
@@ -276,7 +278,7 @@ signatures:
         check: its other clients log the same error.
     steps:
       - check: If the probes of several routers failed together, check the client's own network connection.
-      - check: If only those of one router keep failing, check its load.
+      - check: If only the probes of one router keep failing, check its load.
         command: uptime
         run-on: the router's host
       - check: Look for a firewall on the path that drops idle connections.
@@ -301,7 +303,7 @@ signatures:
     steps:
       - repair: If the error persists for more than a minute, restart the application.
         run-on: the affected host
-      - repair: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
+      - prevent: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
     see-also: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
 
   - id: go-session-not-given
@@ -321,12 +323,12 @@ signatures:
     meaning: The request for a service session failed. The dial or bind fails unless a retry succeeds.
     causes:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         confirmed-by: [404, NOT_FOUND]
       - cause: The API session expired, and the client is re-authenticating.
         if: {text: [401, UNAUTHORIZED]}
       - cause: The identity and the service have no online edge router in common.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - cause: The device fails a posture check.
         check: run `ziti edge list posture-checks`.
@@ -337,8 +339,10 @@ signatures:
     steps:
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - repair: If dials fail, add the missing policy, start an allowed router or satisfy the posture check.
-        risky: true # REVIEW
+      - repair: >-
+          If the advisor shows no Dial or Bind permission and the identity should have it, add the missing policy.
+          Otherwise, start an allowed router or satisfy the posture check.
+        risky: true
 
   - id: no-edge-router-for-identity
     title: No online edge router is assigned to the identity and service
@@ -360,23 +364,22 @@ signatures:
         check: review the Online column of `ziti edge list edge-routers`.
         if: {state: router-offline}
       - cause: The identity has no edge router policy, or the service has no service edge router policy.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         headline: 'No edge router is available to {subject}: the router policies no longer allow one'
     steps:
       - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - repair: If an allowed router is down and was not stopped on purpose, start it.
-        command: '@start ziti-router'
-        run-on: the router's host
-        for: [router-offline, stopped]
       - repair: >-
           If no router is allowed, add one to an edge router policy of the identity and to a service edge router
           policy of the service.
         warning: >-
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
-        risky: true # REVIEW
-        for: any
+        risky: true
+      - repair: If an allowed router is down and was not stopped on purpose, start it.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: [router-offline, stopped]
     samples:
       match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE"}']
       no-match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE is not handled"}']

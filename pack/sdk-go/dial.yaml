@@ -29,9 +29,9 @@ signatures:
         cause: The zrok share has ended, or its token is wrong.
         if: {text: ["error dialing '", 'error proxying:']}
       - cause: No Dial or Bind policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service name is mistyped; names are case-sensitive.
-        check: run `ziti edge list services 'name="SERVICE"'`.
+        check: run `ziti edge list services 'name="<service>"'`.
       - cause: >-
           The client has not refreshed its services since access was granted. `ziti tunnel` polls every 15 seconds (in
           proxy mode, only at startup), and most applications every 5 minutes.
@@ -39,15 +39,16 @@ signatures:
     steps:
       - repair: Start the zrok share again. For a private share, restart `zrok access` with the current token.
         for: error-dialing
-      - check: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
       - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{.service}"'
-      - repair: If the identity should have access, create a policy, using `Bind` instead of `Dial` for hosting.
+      - check: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+      - repair: >-
+          If the identity should have access but does not, create a policy, using `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service}
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not error-dialing
-        risky: true # REVIEW
+        risky: true
     see-also: >-
       This error is wrapped in `tunnel failed` or the application's own message, usually after `unable to dial
       service`.
@@ -72,19 +73,21 @@ signatures:
       hostname and port}.
     causes:
       - cause: No Dial policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service's intercept.v1 config is missing or has a different address, port or protocol.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - repair: Add the identity to a Dial policy, or add the address and port to the service's intercept.v1 config.
+      - repair: >-
+          If the identity should have access, add what is missing: a Dial policy for it, or the address and port in the
+          service's intercept.v1 config.
         warning: >-
           a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
           narrows it and revokes access for others. Create another policy instead.
-        risky: true # REVIEW
+        risky: true
     see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).
@@ -106,11 +109,11 @@ signatures:
     causes:
       - id: access-denied
         cause: The service policy was just removed.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [access denied]}
       - id: posture-check-failed
         cause: The device fails a process, domain, OS version or MFA posture check.
-        check: run `ziti edge list posture-checks 'id="ID"'` with an ID from the message.
+        check: run `ziti edge list posture-checks 'id="<id>"'` with an ID from the message.
         if: {text: [posture check failed]}
       - id: session-invalid
         cause: The API session expired or was revoked.
@@ -126,7 +129,7 @@ signatures:
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         for: access-denied
-        risky: true # REVIEW
+        risky: true
       - check: Look up the failed posture check by the ID in the message.
         command: ziti edge list posture-checks 'id="{.id}"'
         for: posture-check-failed
@@ -157,12 +160,12 @@ signatures:
       by default.
     causes:
       - cause: The identity and the service have no online edge router in common.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [available]}
       - cause: The request to the controller for the service's routers failed with the error in the message.
         if: {text: [refresh errored, unable to list edge routers]}
       - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
-        check: run `nc -vz ROUTER_ADDRESS PORT` with an address from `ziti edge list edge-routers -j`.
+        check: run `nc -vz <router-address> <port>` with an address from `ziti edge list edge-routers -j`.
         if: {text: [connected in time], state: connect-fails}
       - cause: The client does not trust the router's certificate, or the router rejects its API session.
         check: read the preceding errors that have a `router` field.
@@ -170,10 +173,11 @@ signatures:
       - check: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - repair: >-
-          Start an allowed router, allow one in the edge router policies, or make its advertised address reachable
-          from the client.
+          If they have none, start an allowed router or allow one in the edge router policies. If they have one, make
+          its advertised address reachable from the client.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+        risky: true
       - check: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
       - check: Test one of those addresses.
@@ -231,26 +235,26 @@ signatures:
     resolved-meaning: The client could not dial or host through this router.
     causes:
       - cause: The router's port is firewalled or not published by its container.
-        check: run `nc -vz HOST PORT`.
+        check: run `nc -vz <host> <port>`.
         if: {state: connect-fails}
       - cause: The router advertises an address that is unreachable from the client.
         check: run `ziti edge list edge-routers -j`.
         if: {state: connect-fails}
     steps:
-      - check: Check that the logged address is reachable.
+      - check: Check that the router's address is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the affected host
-        for: connect-fails
+        for: [connect-fails, not loopback]
       - repair: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.
         run-on: the router's host
-        for: connect-fails
-        risky: true # REVIEW
+        for: [connect-fails, not loopback]
+        risky: true
       - repair: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
         run-on: the router's host
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to
           `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
-      - check: If the address is reachable, find out why the router rejected the connection.
+      - investigate: If the router was reachable, find out why it rejected the connection.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
     samples:

@@ -24,7 +24,7 @@ signatures:
       the service returns to its list.
     causes:
       - cause: Bind permission was revoked, or the service was deleted.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         confirmed-by: [service access denied, service access lost, does not have permission to bind]
       - cause: A router reported a non-retriable hosting error.
         check: the preceding `router reported hosting error` gives the reason.
@@ -40,7 +40,7 @@ signatures:
       - repair: If Bind permission was removed by mistake, restore it.
         command: ziti edge create service-policy {.name|a name for the policy} Bind --identity-roles @{.identity} --service-roles '@{service}'
         warning: the identity can then receive the service's traffic immediately, so confirm first that it should.
-        risky: true # REVIEW
+        risky: true
       - check: Check that the service has a terminator again.
         command: ziti edge list service terminators '{service}'
       - repair: If it has none, restart the application.
@@ -106,12 +106,12 @@ signatures:
         check: review the Online column of `ziti edge list edge-routers`.
       - cause: The API session or service session expired and is being replaced.
       - cause: The identity and the service have no online edge router in common.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - cause: Bind permission was revoked, in which case a lost-access message follows.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
     steps:
-      - repair: Wait a minute, then check that the service has a terminator.
+      - check: Wait a minute, then check that the service has a terminator.
         command: ziti edge list service terminators {.service}
       - check: If it has none, check the identity's Bind permission and routers, and restore what is missing.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
@@ -211,7 +211,7 @@ signatures:
       terminator that the application has since replaced or closed.
     causes:
       - cause: The controller still has a stale terminator.
-        check: run `ziti edge list service terminators SERVICE`.
+        check: run `ziti edge list service terminators <service>`.
       - id: failed-establish-connection
         cause: The backend server did not accept the connection.
         check: look for `dial failed` nearby.
@@ -286,7 +286,7 @@ signatures:
         confirmed-by: [EOF, closed]
     steps:
       - repair: Retry the connection.
-      - check: >-
+      - investigate: >-
           If one service keeps failing, compare the client, hosting application and router versions, and search for a
           known bug.
         command: ziti version

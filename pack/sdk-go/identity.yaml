@@ -25,7 +25,7 @@ signatures:
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: this invalidates its token, so confirm that the enrollment belongs to this identity.
         for: enrollment-expired
-        risky: true # REVIEW
+        risky: true
       - repair: >-
           If the token has expired or was used, issue a new one. Replace `ott` if its method was `ottca` or `updb`.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -106,7 +106,7 @@ signatures:
     retried: {once: true}
     meaning: The controller rejected the identity or was unreachable.
     steps:
-      - check: If the message gives no reason, read the controller's log at that time.
+      - investigate: If the message gives no reason, read the controller's log at that time.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
       - repair: Restore the connection to the controller or the identity's credentials, as the error indicates.
@@ -220,7 +220,7 @@ signatures:
       The client could not read the required process's executable or signature, so checks on its hash or signer fail.
     causes:
       - cause: The client's user lacks permission to read the executable.
-        check: run `ls -l FILE`.
+        check: run `ls -l <file>`.
       - cause: On Windows, the executable's signature could not be parsed.
         if: {text: [could not read process signatures]}
       - id: total-processes-found
@@ -231,13 +231,15 @@ signatures:
       - check: Check that the client's user can read the executable.
         command: ls -l {.file}
         run-on: the affected host
-      - check: Run the client where it can see the host's processes.
-        run-on: the affected host
-        for: total-processes-found
-      - repair: Grant read access, or remove the hash and signer requirements from the posture check.
+        for: not total-processes-found
+      - repair: If it cannot, grant read access, or remove the hash and signer requirements from the posture check.
         run-on: the affected host
         warning: without a hash or signer, any executable at that path passes the check.
-        risky: true # REVIEW
+        for: not total-processes-found
+        risky: true
+      - repair: Run the client where it can see the host's processes.
+        run-on: the affected host
+        for: total-processes-found
 
   - id: go-mfa-nobody-asked
     title: Application cannot prompt for an MFA code
@@ -254,7 +256,7 @@ signatures:
       authenticate or pass MFA posture checks.
     causes:
       - cause: An unattended application is using a person's identity.
-        check: run `ziti edge list identities 'name="IDENTITY"'`.
+        check: run `ziti edge list identities 'name="<identity>"'`.
       - cause: The application's identity has an auth policy that requires MFA.
         check: run `ziti edge list auth-policies`.
     steps:
@@ -296,7 +298,7 @@ signatures:
       dialing by name still works.
     causes:
       - cause: The config named in the message has a value of the wrong type.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: Inspect the config named in the message.
         command: ziti edge list service configs {.service} -j
@@ -324,9 +326,9 @@ signatures:
       environment variable skips this one.
     causes:
       - cause: The path is wrong, or the user lacks permission to read the file or its key.
-        check: run `ls -l FILE` as the application's user.
+        check: run `ls -l <file>` as the application's user.
       - cause: The file is empty or truncated, or the directory contains an unrelated JSON file.
-        check: '`head -c 200 FILE` should start with `{` and show `ztAPI` and `id`.'
+        check: '`head -c 200 <file>` should start with `{` and show `ztAPI` and `id`.'
       - id: failed-scan-directory
         cause: The identity directory does not exist or cannot be listed.
         if: {text: [failed to scan directory]}

@@ -17,29 +17,29 @@ signatures:
       - id: context-deadline-exceeded
         cause: >-
           The dial exceeded `dialOptions.connectTimeoutSeconds` in the service's intercept.v1 config, or its default.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [context deadline exceeded]}
-      - cause: The service has no terminators.
-        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+      - id: no-terminators
+        cause: The service has no terminators.
+        check: run `ziti edge list terminators 'service.name="<service>"'`.
         if: {text: ['dial failed: service … has no terminators']}
       - cause: The hosting application cannot reach the backend server; its log gives the reason.
         if: {text: ['dial failed: exceeded maximum … retries creating circuit … rejected by application']}
       - id: no-edge-routers
         cause: None of the identity's edge routers is reachable.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [no edge routers connected in time]}
       - id: service-not-found
         cause: The identity has no Dial policy for the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [service '…' not found]}
-      - cause: The router has not connected to any controller since startup.
+      - id: no-controller-available
+        cause: The router has not connected to any controller since startup.
         check: look for control channel errors in the router's log.
         if: {text: ['no controller available, cannot create circuit']}
       - cause: The controller did not respond to the router in time.
         if: {text: [timeout waiting for message reply]}
-      - {id: no-terminators, if: {text: [has no terminators]}}
       - {id: rejected-by-application, if: {text: [rejected by application]}}
-      - {id: no-controller-available, if: {text: [no controller available]}}
     steps:
       - check: Look up `connectTimeoutSeconds` for the service.
         command: ziti edge list service configs {service} -j
@@ -55,11 +55,11 @@ signatures:
         for: rejected-by-application
       - repair: Start one of the identity's edge routers, or make its advertised address reachable from this host.
         for: no-edge-routers
-      - repair: Add the identity to a Dial policy for the service.
+      - repair: If the identity should have access, add it to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         for: service-not-found
-        risky: true # REVIEW
+        risky: true
       - repair: Start the controller, or restore the router's connection to it.
         for: no-controller-available
       - check: Check that the service has terminators, and that their hosts respond.
@@ -88,7 +88,7 @@ signatures:
       - cause: >-
           A local process has bound the same UDP port on all addresses, such as a DNS server when a service intercepts
           port 53.
-        check: run `sudo ss -lunp 'sport = :PORT'`.
+        check: run `sudo ss -lunp 'sport = :<port>'`.
         if: {text: [address already in use]}
       - id: too-many-open
         cause: The tunneler ran out of file descriptors; each UDP flow holds one for several minutes.
@@ -102,7 +102,8 @@ signatures:
         cause: The kernel delivered the packet without its original IPv4 destination.
         if: {text: [original destination]}
     steps:
-      - repair: If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
+      - prevent: >-
+          If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
         for: original-destination
       - check: Find the process that has bound the service's port on all addresses.
         command: '@show-port {.port}'
@@ -155,7 +156,7 @@ signatures:
     meaning: An upstream server did not answer a forwarded query for a name that belongs to no service.
     causes:
       - cause: The `dnsUpstream` server is down or unreachable.
-        check: run `dig @SERVER example.com`.
+        check: run `dig @<server> example.com`.
       - cause: Queries are looping because the upstream is the tunneler itself or forwards back to it.
         check: compare `dnsUpstream` with `resolver` and `resolvectl dns`.
     steps:
@@ -184,7 +185,7 @@ signatures:
       - cause: Two `intercept.v1` configs contain the same wildcard domain.
         check: >-
           run `ziti edge list config-type configs intercept.v1 'limit none' -j`, then `ziti edge list config services
-          CONFIG`.
+          <config>`.
     steps:
       - check: Find the configs that share the wildcard domain.
         command: ziti edge list config-type configs intercept.v1 'limit none' -j
@@ -193,8 +194,8 @@ signatures:
       - repair: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: >-
-          the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config,
-          so back it up first with `ziti edge show config CONFIG > CONFIG.json`.
+          the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config, so
+          back it up first with `ziti edge show config <config> > <config>.json`.
       - repair: Restart every tunneler that logged this message to register the wildcard again.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -223,9 +224,9 @@ signatures:
           `checking if we can intercept newly available service` or `Hosting newly available service` follows for the
           same service.
       - cause: A policy, role attribute or posture check changed.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service was deleted.
-        check: run `ziti edge list services 'name="SERVICE"'`.
+        check: run `ziti edge list services 'name="<service>"'`.
       - cause: The tunneler is shutting down, which removes all services at once.
     steps:
       - check: If the service is not re-added, check the identity's access to it.
@@ -245,7 +246,7 @@ signatures:
       parse.
     causes:
       - cause: The field named in the message has a value that the schema allows, such as the invalid duration `1d12h`.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
       - cause: The config was written for a newer tunneler version.
     steps:
       - check: Inspect the field named in the message.
@@ -348,7 +349,7 @@ signatures:
       tunneler's address; without `dialOptions.identity`, dials do not target a specific terminator.
     causes:
       - cause: The template is missing a closing bracket.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: ['unclosed $tunneler_id.appData[']}
       - cause: The tunneler could not fetch its identity from the controller.
         check: look for controller errors at the same time.

@@ -46,7 +46,7 @@ signatures:
       - check: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
         command: '@read-config ziti-router | grep -A 4 "binding: *tunnel"'
         run-on: the tunneler's host (paths are for a packaged router)
-      - repair: Correct the setting that the error names. `resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
+      - repair: Correct the setting that the error names. `resolver` takes `udp://<address>:<port>` or `file://<path>`.
         run-on: the tunneler's host
         for: invalid-resolver-configuration
       - check: Find the process that is using port 53.
@@ -58,7 +58,7 @@ signatures:
         warning: if it is the host's DNS server, do not simply stop it; name resolution fails while it is down.
         for: address-already-in
       - repair: >-
-          If the default address cannot be used, set `resolver: udp://ADDRESS:53` to another local address, and list
+          If the default address cannot be used, set `resolver: udp://<address>:53` to another local address, and list
           it ahead of the host's other DNS servers.
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
@@ -68,7 +68,7 @@ signatures:
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         for: permission-denied
-        risky: true # REVIEW
+        risky: true
       - repair: Restart the router, which does not retry automatically.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -142,18 +142,18 @@ signatures:
       - cause: The container sends its queries to the container engine's DNS server.
         check: run `cat /etc/resolv.conf`.
         confirmed-by: [127.0.0.11:53]
-      - {id: 127-0-0, if: {text: ['127.0.0.11:53']}}
-      - {id: 127-0-0-11, if: {text: ['127.0.0.11:53', '127.0.0.53:53']}}
+      - {id: container-dns, if: {text: ['127.0.0.11:53']}}
+      - {id: linux-resolver, if: {text: ['127.0.0.11:53', '127.0.0.53:53']}}
     steps:
       - repair: >-
-          Recreate the container with `--dns 127.0.0.1 --dns SERVER` (`dns` in Compose), where SERVER is your usual DNS
-          server.
-        warning: without SERVER, the controller's name may not resolve. Files that are not in a volume are lost.
-        for: 127-0-0
+          Recreate the container with `--dns 127.0.0.1 --dns <server>` (`dns` in Compose), where `<server>` is your
+          usual DNS server.
+        warning: without `<server>`, the controller's name may not resolve. Files that are not in a volume are lost.
+        for: container-dns
       - repair: >-
           Ignore this on Windows and macOS, and in `host` or `proxy` mode. Only `tproxy` mode on Linux needs the
           resolver.
-        for: not 127-0-0-11
+        for: not linux-resolver
       - repair: >-
           Make the tunneler's address, 127.0.0.1 by default, the first DNS server: `DNS=` in
           /etc/systemd/resolved.conf, or else the first `nameserver` in /etc/resolv.conf.
@@ -162,12 +162,12 @@ signatures:
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
         warning: DNS is briefly unavailable on the whole host.
-      - check: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
+      - confirm: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: '@resolve ziti-tunnel.resolver.test'
         run-on: the tunneler's host
       - repair: >-
           To forward other names through the tunneler, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a URL
-          such as `udp://HOST:53`, and restart it.
+          such as `udp://<host>:53`, and restart it.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -261,7 +261,7 @@ signatures:
       carrier, cloud or VPN addresses in 100.64.0.0/10, silently become unreachable.
     causes:
       - cause: The range overlaps a real network.
-        check: '`ip route get ADDRESS` shows `local` and `dev lo`.'
+        check: '`ip route get <address>` shows `local` and `dev lo`.'
     steps:
       - check: If a real host in this range is unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}

@@ -16,7 +16,7 @@ signatures:
     meaning: The identity has Bind permission, but the tunneler cannot host a service without a host config.
     causes:
       - cause: The host config was never attached or was removed.
-        check: run `ziti edge list service configs SERVICE`.
+        check: run `ziti edge list service configs <service>`.
       - cause: An SDK application hosts the service, so no config is needed.
     steps:
       - check: If this tunneler should host the service, list the service's configs.
@@ -27,8 +27,8 @@ signatures:
         command: ziti edge update service {serviceId} --configs {.old-config|the current configs of the service},{.config-name|the name of the new config}
         warning: this replaces the service's config list. Include every existing config, or clients will lose access.
       - check: >-
-          If this identity should not host the service, find the policy that grants it Bind permission, and change
-          that policy or the identity's role attributes.
+          If this identity should not host the service, find the policy that grants it Bind permission, and change that
+          policy or the identity's role attributes.
         command: ziti edge list identity service-policies {.identity}
         warning: changing the policy also affects every other identity and service that it covers.
     see-also: ziti-edge-tunnel logs this only at DEBUG level.
@@ -47,15 +47,15 @@ signatures:
       The service's `host.v1` config requires these addresses on the loopback interface. Adding them failed, so the
       tunneler is not hosting the service.
     causes:
-      - cause: The process is missing CAP_NET_ADMIN, which this option needs even in `host` mode.
+      - id: operation-not-permitted
+        cause: The process is missing CAP_NET_ADMIN, which this option needs even in `host` mode.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: ['netlink receive: operation not permitted']}
       - cause: An `allowedSourceAddresses` entry is not a valid IP address or CIDR.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [failed to parse allowed source address]}
       - cause: This option is supported only on Linux.
         if: {text: [not implemented on this operating system]}
-      - {id: operation-not-permitted, if: {text: [operation not permitted]}}
     steps:
       - repair: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
@@ -64,7 +64,7 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         warning: the addresses then become local, so this host can no longer reach real machines that have them.
         for: operation-not-permitted
-        risky: true # REVIEW
+        risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -96,16 +96,16 @@ signatures:
     meaning: The service's `host.v1` or `host.v2` config is inconsistent or contains an invalid value.
     causes:
       - cause: The config sets `forwardAddress`, `forwardPort` or `forwardProtocol` with an empty allow list.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [zero-lengh, zero-length]}
       - cause: The value that `error` names is malformed, such as the duration `1m30` instead of `1m30s`.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [unable to decode]}
       - cause: A `from` or `to` value in `forwardAddressTranslations` is not an IP address.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [address translation]}
       - cause: A template in `listenOptions.identity` is missing its closing bracket.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [failed to setup options]}
     steps:
       - check: Inspect the service's host config.
@@ -132,7 +132,7 @@ signatures:
       back to the original address.
     causes:
       - cause: The rule translates from IPv6 to IPv4.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: Inspect `forwardAddressTranslations` in the service's `host.v1` config.
         command: ziti edge list service configs {.service} -j
@@ -181,7 +181,7 @@ signatures:
     meaning: The tunneler does not retry until the service changes or the tunneler restarts.
     causes:
       - cause: Bind permission had just been revoked.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [service '…' not found]}
       - cause: The API session was lost, or authentication failed.
         check: look for authentication errors nearby.
@@ -191,7 +191,7 @@ signatures:
       - repair: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
         command: ziti edge create service-policy {.policy|a name for the policy} Bind --identity-roles @{.identity} --service-roles @{service}
         warning: verify the identity first, because it will receive the service's traffic.
-        risky: true # REVIEW
+        risky: true
       - repair: Restart `ziti tunnel` to retry the bind.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.
@@ -214,7 +214,7 @@ signatures:
       - cause: >-
           A health check action is not one of `mark healthy`, `mark unhealthy`, `send event`, `increase cost N` or
           `decrease cost N`, with N from 1 to 65535.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [invalid health check action, invalid action]}
       - cause: A health check has an invalid value, such as a malformed `url`.
         if: {not-text: [invalid health check action, invalid action]}
@@ -247,7 +247,7 @@ signatures:
     causes:
       - cause: The backend server is down or slow.
       - cause: The health check has the wrong address or expected response.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
@@ -298,7 +298,7 @@ signatures:
     meaning: The tunneler ignores the entry, so dials to those names fail with `is not in allowed addresses`.
     causes:
       - cause: The entry has the form `*domain` instead of `*` or `*.domain`.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: Inspect `allowedAddresses` in the service's host config.
         command: ziti edge list service configs {.service} -j
@@ -324,28 +324,29 @@ signatures:
     resolved-meaning: Dials reached this tunneler, but the connections to the backend server did not complete.
     causes:
       - cause: The backend server is down, firewalled or at a different address.
-        check: run `nc -vz ADDRESS PORT` from the tunneler's host.
+        check: run `nc -vz <address> <port>` from the tunneler's host.
         if: {text: [connection refused, i/o timeout, no such host]}
       - cause: The intercept config covers more than the host config allows.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [is not in allowed addresses, port ranges, protocols]}
       - id: required-but-not
         cause: The host config forwards the client's destination, but the client did not provide one.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [required but not provided]}
       - id: bind-cannot-assign
         cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: ['bind: cannot assign requested address']}
       - {id: not-in-allowed, if: {text: [is not in allowed, cannot assign requested address]}}
     steps:
       - repair: >-
-          Add the client's source address to `allowedSourceAddresses`, or remove `sourceIp` from the intercept config.
+          If the source address is intended, add it to `allowedSourceAddresses`. Otherwise, remove `sourceIp` from the
+          intercept config.
         warning: >-
           allowed source addresses become local on this host, which can then no longer reach real machines that have
           them.
         for: bind-cannot-assign
-        risky: true # REVIEW
+        risky: true
       - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the tunneler's host
@@ -389,7 +390,7 @@ signatures:
     meaning: '`ziti tunnel proxy` still opens its port and retries on the first connection.'
     causes:
       - cause: The identity has no Dial permission or no edge router for the service.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
     steps:
       - check: If connections fail, check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q

@@ -53,7 +53,7 @@ signatures:
     meaning: One of the service's addresses is not intercepted, so connections to it time out or are refused.
     causes:
       - cause: The address is IPv6, which `tproxy` mode does not intercept.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {not-text: ['cidr: %s.%s.%s.%s/']}
         confirmed-by: ['cidr: %s::']
       - cause: >-
@@ -95,7 +95,7 @@ signatures:
       other ports are refused even if the real server is reachable without OpenZiti.
     causes:
       - cause: The intercept is too broad, such as a subnet that contains a controller or router.
-        check: '`ip route get ADDRESS` shows `local` and `dev lo`.'
+        check: '`ip route get <address>` shows `local` and `dev lo`.'
     steps:
       - check: If an unrelated host has become unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}
@@ -148,19 +148,22 @@ signatures:
       configurations use this mode.
     causes:
       - cause: The identity has an unnecessary Dial policy.
-        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The tunneler should intercept, but its `mode` is `host`.
         check: "look at `mode:` under `binding: tunnel` in the router's configuration."
     steps:
+      - check: >-
+          Check whether the identity should have Dial permission. If the router only hosts services, no action is
+          needed.
+        command: ziti edge policy-advisor identities {.identity} -q
       - repair: >-
           If this router should intercept traffic, first add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE`
           under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
-        risky: true # REVIEW
-        for: any
-      - repair: "Set `mode: tproxy` in the router's tunnel listener and restart it."
+        risky: true
+      - repair: "To intercept traffic, set `mode: tproxy` in the router's tunnel listener and restart it."
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -192,8 +195,9 @@ signatures:
       - investigate: Compare the size of the range with the number of hostnames in use.
         command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
-      - repair: >-
-          If the range is full, enlarge `dnsSvcIpRange`. For a `file://` resolver, replace wildcards with hostnames.
+      - prevent: >-
+          If the DNS IP range is full, enlarge `dnsSvcIpRange`. For a `file://` resolver, replace wildcards with
+          hostnames.
         run-on: the tunneler's host
         warning: choose an unused range; real hosts inside it become unreachable.
       - repair: If you changed the range, restart the tunneler.
@@ -221,14 +225,15 @@ signatures:
       - cause: The process is missing CAP_NET_ADMIN.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: ['error setting IP_TRANSPARENT socket option: operation not permitted']}
-      - cause: >-
+      - id: too-many-open
+        cause: >-
           The tunneler ran out of file descriptors. Each service uses one or two, and each connection at least one
           more.
         check: compare `grep 'open files' /proc/PID/limits` with `ls /proc/PID/fd | wc -l`.
         if: {text: [too many open files]}
       - id: no-supported-protocols
         cause: The intercept config lists neither `tcp` nor `udp`.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
         if: {text: [has no supported protocols]}
     steps:
       - check: Check the service's capabilities and file descriptor limit.
@@ -236,12 +241,15 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         for: not no-supported-protocols
       - repair: >-
-          Under `[Service]`, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` or raise `LimitNOFILE`, as
-          needed.
+          If CAP_NET_ADMIN is missing, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
-        for: not no-supported-protocols
-        risky: true # REVIEW
+        for: not too-many-open or no-supported-protocols
+        risky: true
+      - prevent: Raise `LimitNOFILE` under `[Service]`.
+        command: sudo systemctl edit ziti-router
+        run-on: the tunneler's host (paths are for a packaged router)
+        for: too-many-open
       - repair: Restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -268,7 +276,7 @@ signatures:
     meaning: The listener did not start, so the service is unreachable through this host.
     causes:
       - cause: Another process or service is using the port.
-        check: run `sudo ss -ltunp 'sport = :PORT'`.
+        check: run `sudo ss -ltunp 'sport = :<port>'`.
         if: {text: [address already in use]}
       - id: permission-denied
         cause: The port is below 1024, and the process is missing CAP_NET_BIND_SERVICE.
@@ -284,20 +292,22 @@ signatures:
     steps:
       - repair: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
         for: permission-denied
-        risky: true # REVIEW
+        risky: true
       - repair: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
         warning: anyone who can reach that address can use the service without an identity.
         for: unable-resolve-binding
-      - check: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
+      - repair: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
         for: unexpected-proxy-protocol
       - check: Find the process that is using the port.
         command: '@show-port {.port}'
         run-on: the tunneler's host
+        for: not permission-denied or unable-resolve-binding or unexpected-proxy-protocol
       - repair: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
         run-on: the tunneler's host
         warning: >-
           applications that use the old port will fail until they are updated. Do not stop another process until you
           know what depends on it.
+        for: not permission-denied or unable-resolve-binding or unexpected-proxy-protocol
       - repair: >-
           Restart the tunneler, unless you changed the service's config. `ziti tunnel proxy` always needs a restart.
         command: '@restart ziti-router'
@@ -347,8 +357,8 @@ signatures:
         command: grep 'open files' /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
         run-on: the tunneler's host
         for: too-many-open
-      - repair: >-
-          If the load explains the count, raise `LimitNOFILE` under `[Service]`. The router package already allows
+      - prevent: >-
+          If the load needs more descriptors, raise `LimitNOFILE` under `[Service]`. The router package already allows
           65535.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)

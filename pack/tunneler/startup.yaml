@@ -24,7 +24,7 @@ signatures:
         if: {text: [permission denied, operation not permitted]}
       - {id: resolver-configuration, if: {text: [resolver configuration, upstream, unanswerable]}}
     steps:
-      - repair: Correct the option that the error names. `--resolver` takes `udp://ADDRESS:PORT` or `file://PATH`.
+      - repair: Correct the option that the error names. `--resolver` takes `udp://<address>:<port>` or `file://<path>`.
         for: resolver-configuration
       - check: Find the process that is using port 53.
         command: '@show-port 53'
@@ -34,10 +34,10 @@ signatures:
         command: sudo ziti tunnel tproxy -i {.identity}.json
         run-on: the tunneler's host
         for: permission-denied
-        risky: true # REVIEW
+        risky: true
       - repair: >-
-          If that process listens on all addresses, bind it to specific ones. Then start the tunneler with a different
-          resolver address.
+          If the process on port 53 listens on all addresses, bind it to specific ones. Then start the tunneler with a
+          different resolver address.
         command: sudo ziti tunnel tproxy -i {.identity}.json --resolver udp://127.0.0.2:53
         run-on: the tunneler's host
         for: address-already-in
@@ -45,7 +45,7 @@ signatures:
         run-on: the tunneler's host
         warning: >-
           a wrong entry breaks DNS for the whole host. Back up the settings, keep a second DNS server, and test with
-          `getent hosts NAME` before you log out.
+          `getent hosts <name>` before you log out.
         for: address-already-in
       - repair: >-
           If you do not need interception, use `ziti tunnel host` or `ziti tunnel proxy`. Neither needs DNS, nor root
@@ -97,39 +97,48 @@ signatures:
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
         if: {text: ['netlink receive: operation not permitted']}
       - cause: In a container, the process is not root or is missing NET_ADMIN.
-        check: run `docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' CONTAINER`.
+        check: run `docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' <container>`.
         if: {not-text: [lanIf, fork/exec, executable file not found]}
       - cause: The range was added, but iptables or `lanIf` setup failed.
         check: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.
         if: {text: [iptables, lanIf]}
+      - {id: denied, confirmed-by: [operation not permitted, permission denied]}
+      - {id: other-error, if: {text: [lanIf, fork/exec, executable file not found, Table does not exist]}}
     steps:
+      - check: Check whether the process is root or has CAP_NET_ADMIN.
+        command: systemctl show ziti-router -p User -p AmbientCapabilities
+        run-on: the tunneler's host (paths are for a packaged router)
+        for: not denied or other-error
       - repair: >-
           For the router's Linux package, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under
           `[Service]`, and start the router.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         if: {platform: package}
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: [denied, not other-error]
       - repair: 'In Docker, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
         command: docker compose up -d
         run-on: the container host
         warning: recreating the container destroys any router files that are not in a volume.
         if: {platform: docker}
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: [denied, not other-error]
       - repair: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
         if: {platform: kubernetes}
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: [denied, not other-error]
       - repair: If you use `ziti tunnel tproxy` or `ziti tunnel run`, run it as root.
         run-on: the tunneler's host
-        risky: true # REVIEW
-        for: any
+        risky: true
+        for: [denied, not other-error]
+      - repair: 'Fix the iptables or `lanIf` error: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.'
+        for: other-error
       - repair: >-
           If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.
         run-on: the tunneler's host
         warning: applications that rely on this router's intercepts will lose access.
+        for: any
     see-also: >-
       A router logs this in `error starting` and enters a restart loop under systemd, with its links and clients down.
       `ziti tunnel` prints it on the terminal.
@@ -149,7 +158,8 @@ signatures:
     capture: [error]
     meaning: The `tproxy` mode depends on iptables to intercept traffic, so the process exited.
     causes:
-      - cause: The `iptables` command is not installed, or /usr/sbin is not on the user's PATH.
+      - id: not-installed
+        cause: The `iptables` command is not installed, or /usr/sbin is not on the user's PATH.
         check: run `command -v iptables`.
         if: {text: [executable file not found in $PATH]}
       - cause: The process lacks permission to change firewall rules.
@@ -158,11 +168,10 @@ signatures:
       - cause: Legacy iptables needs a lock file that only root can write.
         check: run `iptables -V`.
         if: {text: [can't open lock file /run/xtables.lock]}
-      - id: table-does-not
+      - id: no-mangle-table
         cause: The kernel has no mangle table, which is common in containers and minimal kernels.
         check: run `sudo iptables -t mangle -S`.
         if: {text: [Table does not exist]}
-      - {id: executable-file-not, if: {text: [executable file not found]}}
       - {id: permission-denied, if: {text: [permission denied, operation not permitted]}}
       - {id: xtables-lock, confirmed-by: [xtables.lock]}
     steps:
@@ -172,26 +181,26 @@ signatures:
       - repair: Install the `iptables` package. Its nft variant works, but nftables alone does not.
         command: sudo apt-get install iptables
         run-on: the tunneler's host
-        for: executable-file-not
+        for: not-installed
       - repair: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
           root` and `cap_add: [NET_ADMIN]`.
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         for: permission-denied
-        risky: true # REVIEW
+        risky: true
       - repair: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
         command: sudo update-alternatives --set iptables /usr/sbin/iptables-nft
         run-on: the tunneler's host
         warning: >-
           legacy rules from Docker, Kubernetes or a firewall stay active but become invisible and cannot be removed.
           Switch only if nothing else uses iptables, or reboot afterward.
-        for: [not table-does-not or executable-file-not, xtables-lock]
-        risky: true # REVIEW
+        for: [not no-mangle-table or not-installed, xtables-lock]
+        risky: true
       - repair: Load the mangle table module outside the container.
         command: sudo modprobe iptable_mangle
         run-on: the host itself
-        for: table-does-not
+        for: no-mangle-table
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -220,10 +229,9 @@ signatures:
         command: ip -br link
         run-on: the tunneler's host
       - repair: >-
-          Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. If you remove
-          it instead, allow the service addresses in the firewall yourself.
+          Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. Without it,
+          your own firewall rules must accept the service addresses.
         run-on: the tunneler's host
-        risky: true # REVIEW
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -244,11 +252,11 @@ signatures:
       startup; `diverter command failed` leaves a stale rule after a service is removed or changed.
     causes:
       - cause: The diverter is missing from that path or is not executable by this user.
-        check: run `ls -l PROGRAM` and `PROGRAM -V`.
+        check: run `ls -l <program>` and `<program> -V`.
       - cause: The diverter itself failed, for example because it lacks eBPF privileges.
         check: read `output:`, which the startup message prints as a list of character codes.
     steps:
-      - repair: Run the diverter manually as the tunneler's user.
+      - check: Run the diverter manually as the tunneler's user.
         command: '{.program} -V'
         run-on: the tunneler's host
       - repair: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
@@ -274,7 +282,7 @@ signatures:
       malformed `proxy.v1` config and keeps the service's existing port.
     causes:
       - cause: A value has the wrong type, such as a string for a port, and the config type's schema did not catch it.
-        check: run `ziti edge list service configs SERVICE -j`.
+        check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: Inspect the config of the type named in the message, or `proxy.v1` for a proxy.
         command: ziti edge list service configs {.service} -j
@@ -313,14 +321,16 @@ signatures:
     meaning: The message ends with the startup option value that the tunneler could not use.
     causes:
       - cause: >-
-          A proxied service is not in the form NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp, or its name contains a
-          colon.
+          A proxied service is not in the form `<name>:<port>`, with an optional `:tcp` or `:udp`, or its name contains
+          a colon.
         confirmed-by: [invalid argument, invalid port, invalid protocol]
         if: {not-text: [unsupported tunnel mode]}
       - cause: The tunnel listener's `mode` is not `tproxy`, `host` or `proxy`.
         if: {text: [unsupported tunnel mode]}
     steps:
-      - repair: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
+      - repair: >-
+          Correct the logged value. Specify proxied services as `<name>:<port>`, `<name>:<port>:tcp` or
+          `<name>:<port>:udp`.
         run-on: the tunneler's host
       - repair: Start the tunneler.
         command: '@start ziti-router'
