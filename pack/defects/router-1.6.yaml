@@ -179,8 +179,7 @@ signatures:
       UDP flows, are never cleaned up, so memory use keeps growing.
     see-also: A 1.6 router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
     steps:
-      - check: Count `drainDeadlines` in a full goroutine dump.
-      - repair: If there are thousands, restart the router before it runs out of memory.
+      - repair: Restart the router before it runs out of memory.
         warning: restarting drops all connections through this router.
     samples:
       match:

@@ -26,7 +26,7 @@ diagnoses:
         warning: >-
           Anything that exists only on it will be lost. Do not remove the shared ID from the cluster; that would remove
           the working member.
-        risky: true # REVIEW
+        risky: true
         for: any
     confirm:
       - command: 'sudo openssl x509 -noout -subject -in "${CERT:?the identity.cert path}"'
@@ -66,7 +66,7 @@ diagnoses:
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
-        risky: true # REVIEW
+        risky: true
       - repair: "Restart {f.node} to load the new certificate."
         warning: Restart one controller at a time, to preserve quorum.
     confirm:
@@ -111,7 +111,7 @@ diagnoses:
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: kind-router
-        risky: true # REVIEW
+        risky: true
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
         expect: notBefore is in the future
@@ -218,7 +218,7 @@ diagnoses:
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
-        risky: true # REVIEW
+        risky: true
       - repair: "Restart {f.node} to apply the change."
         warning: Its existing connections will be dropped.
     confirm:

@@ -34,7 +34,7 @@ diagnoses:
           bootstrap a second cluster again.
         impact: reset
         member: '{f.node}'
-        risky: true # REVIEW
+        risky: true
         for: any
       - prevent: Run zlog preflight on the configurations before adding a controller.
     confirm: [{command: '@cluster list', expect: "on {f.node}, it is the only voter and the leader"}]

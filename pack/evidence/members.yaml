@@ -27,7 +27,7 @@ diagnoses:
         warning: >-
           Anything that exists only in the other cluster will be lost. Do not initialize a controller after the reset;
           that would bootstrap a second cluster again.
-        risky: true # REVIEW
+        risky: true
         for: any
       - prevent: Initialize exactly one controller. Start the others uninitialized and add them from the leader.
     confirm: [{command: '@cluster list', expect: the two controllers still report different leaders}]

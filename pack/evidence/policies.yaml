@@ -10,10 +10,11 @@ diagnoses:
     summary: "The policy advisor shows that {f.identity} can neither dial nor host {f.service}."
     cause: An identity sees a service only if a Dial or Bind service policy matches them both.
     remedy:
-      - do: Check whether an existing policy needs a role attribute that the identity or the service is missing.
+      - check: Check whether an existing policy needs a role attribute that the identity or the service is missing.
         command: ziti edge list service-policies 'true limit none'
         run-on: a host with the ziti CLI
-      - do: If the identity should have access, create a policy. Use `Bind` instead of `Dial` for hosting.
+      - repair: If the identity should have access, create a policy. Use `Bind` instead of `Dial` for hosting.
+        risky: true
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{f.service}' --identity-roles '@{f.identity}'
         run-on: a host with the ziti CLI
     confirm: [{command: ziti edge list service-policies 'true limit none', expect: no policy matches both the identity and the service}]
@@ -41,25 +42,28 @@ diagnoses:
     summary: "Policies assign edge routers to {f.identity} and to {f.service}, but the two sets do not overlap."
     cause: An identity can dial or host a service only through an edge router that both are allowed to use.
     remedy:
-      - do: "List the edge routers of {f.service}."
+      - check: "List the edge routers of {f.service}."
         command: ziti edge list service edge-routers {f.service}
         run-on: a host with the ziti CLI
-        if: {text: [problem=pair, problem=identity]}
-      - do: "Give {f.identity} one of those routers that is online."
+        for: not service-has-none
+      - repair: "Give {f.identity} one of those routers that is online."
         command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{f.identity}' --edge-router-roles '@{.router|the name of the router}'
         run-on: a host with the ziti CLI
-        if: {text: [problem=pair, problem=identity]}
-      - do: "List the edge routers of {f.identity}."
+        for: not service-has-none
+        risky: true
+      - check: "List the edge routers of {f.identity}."
         command: ziti edge list identity edge-routers {f.identity}
         run-on: a host with the ziti CLI
-        if: {text: [problem=service]}
-      - do: "Assign {f.service} one of those routers that is online."
+        for: service-has-none
+      - repair: "Assign {f.service} one of those routers that is online."
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --service-roles '@{f.service}' --edge-router-roles '@{.router|the name of the router}'
         run-on: a host with the ziti CLI
-        if: {text: [problem=service]}
-      - do: Confirm that the policy advisor shows a common router.
+        for: service-has-none
+        risky: true
+      - confirm: Confirm that the policy advisor shows a common router.
         command: ziti edge policy-advisor identities {f.identity} {f.service} -q
         run-on: a host with the ziti CLI
+    causes: [{id: service-has-none, if: {text: [problem=service]}}]
     confirm: [{command: "ziti edge policy-advisor identities {f.identity} {f.service} -q", expect: "Common Routers: (0/0)"}]
     alternatives: [{cause: The policies changed after the output was saved, check: run the policy advisor again}]
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
@@ -83,10 +87,10 @@ diagnoses:
     summary: "Policies give {f.identity} and {f.service} a common edge router, but none is connected to the controller."
     cause: Dials and binds fail until one of those routers reconnects.
     remedy:
-      - do: "Find the offline routers of {f.service}."
+      - check: "Find the offline routers of {f.service}."
         command: ziti edge list service edge-routers {f.service}
         run-on: a host with the ziti CLI
-      - do: Check each offline router's status and log.
+      - investigate: Check each offline router's status and log.
         command: '@status ziti-router; @log-last ziti-router 50'
         run-on: the router's host
     confirm: [{command: "ziti edge list service edge-routers {f.service}", expect: ONLINE is false for the common routers}]

@@ -14,12 +14,11 @@ diagnoses:
       The controller closes the router's control channel, so the router stays offline. This happens when the router's
       files or the controller's database are restored from before a renewal or re-enrollment.
     remedy:
-      - repair: "If another host holds a newer certificate and key for this router, use those files."
+      - check: "Check whether another host holds a newer certificate and key for this router. If so, use those files."
       - repair: "Otherwise, re-enroll {f.router}."
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
-        risky: true # REVIEW
-        for: any
+        risky: true
     confirm:
       - command: 'sudo openssl x509 -noout -fingerprint -sha1 -in "${CERT:?the identity.cert path}"'
         expect: a different fingerprint from the one in the edge router list

@@ -5,67 +5,56 @@ version: 1
 recipes:
   - id: skipped-file-not-recognized
     title: Not read, because no line was recognized
-    purpose: repair
     steps:
       - do: "Save logs and command output unmodified, or leave out unrelated files."
 
   - id: skipped-files-left-out
     title: Files that zlog did not recognize were left out of this bundle
-    purpose: check
     steps:
       - do: "Check the list in checklist.md, and ask the sender for any that you need."
 
   - id: skipped-file-in-unknown-form
     title: Not read, because the configuration or certificate is part of other text
-    purpose: repair
     steps:
       - do: "Provide the file that the controller or router loads."
 
   - id: skipped-evidence-inside-log
     title: Read as a log, so the configuration, certificate or list in it was not checked
-    purpose: repair
     steps:
       - do: "Save that part to a file of its own."
 
   - id: skipped-configuration-copy
     title: Skipped as a copy of another configuration
-    purpose: repair
     steps:
       - do: "Analyze it separately if it is in use."
 
   - id: skipped-unused-certificate
     title: Outside its validity period, but no configuration in the input uses it
-    purpose: repair
     steps:
       - do: "Add the configuration if a node uses it."
 
   - id: skipped-certificates-missing
     title: Some certificates were not checked
-    purpose: repair
     steps:
       - do: "Add the PEM files named under identity, in one directory for each host."
 
   - id: skipped-address-is-variable
     title: An advertised address is a variable, so it was not compared with the SANs
-    purpose: repair
     steps:
       - do: "Replace the variable with its value in a copy of the file."
 
   - id: skipped-member-list-origin-unknown
     title: A voter is not connected, which is a fault if this list is the leader's
-    purpose: repair
     steps:
       - do: "Save the leader's list with the leader's ID in the file name, as in <ID>-members.txt."
 
   - id: skipped-member-list-from-follower
     title: Voter connections were not checked, because this list is a follower's
-    purpose: repair
     steps:
       - do: "Save the leader's list with the leader's ID in the file name, as in <ID>-members.txt."
 
   - id: skipped-list-incomplete
     title: Not checked, because the list is incomplete
-    purpose: repair
     steps:
       - do: "Export it again with 'limit none'."
 
@@ -91,48 +80,40 @@ recipes:
 
   - id: skipped-router-list-missing
     title: Terminators were not checked for offline routers
-    purpose: repair
     steps:
       - do: "Add the output of `ziti edge list edge-routers -j 'limit none'`."
 
   - id: skipped-terminator-list-missing
     title: A router is offline, but the services that depend on it were not checked
-    purpose: repair
     steps:
       - do: "Add the output of `ziti edge list terminators -j 'limit none'`."
 
   - id: skipped-stack-sample
     title: This is a goroutine dump from `ziti agent stack`, not a crash, and it shows no known bug and no pile-up
-    purpose: repair
     steps:
       - do: "Attach it to the ticket if the process hangs."
 
   - id: skipped-inspect-output
     title: This is output of `ziti fabric inspect`, which zlog does not analyze
-    purpose: repair
     steps:
       - do: "Add the logs of the inspected nodes, if they are missing."
 
   - id: skipped-memory-dump
     title: This memory dump is from a stall or crash of the tunneler, perhaps an old one, and zlog does not analyze it
-    purpose: repair
     steps:
       - do: "Share it only privately, because it can contain keys."
 
   - id: skipped-status-without-identities
     title: The tunneler has no identities, so there was nothing to check
-    purpose: repair
     steps:
       - do: "Add an identity, or check its log for one that failed to load."
 
   - id: skipped-status-lacks-session
     title: A status does not show whether an identity is authenticated
-    purpose: repair
     steps:
       - do: "Add the tunneler's log, or the output of `ziti-edge-tunnel dump`."
 
   - id: skipped-posture-flags
     title: Posture checks marked as failing were ignored, because an HA or 2.x controller marks compliant devices that way too
-    purpose: repair
     steps:
       - do: "If dials fail, add the edge router's log, which shows a denial."

@@ -367,12 +367,12 @@ diagnoses:
     summary: 'The dump shows {g.count} goroutines with the same stack.'
     cause: Unless the process has about that many circuits, they are leaking or blocked, and each holds memory.
     remedy:
-      - do: Save a second dump a few minutes later, and compare the counts. A leak keeps growing.
+      - check: Save a second dump a few minutes later, and compare the counts. A leak keeps growing.
         command: ziti agent stack
         run-on: the affected host
-      - do: If the count grows, restart the process before it runs out of memory.
+      - repair: If the count grows, restart the process before it runs out of memory.
         warning: This drops its connections until clients reconnect.
-      - do: Upgrade to the latest version. If the count still grows, report it with both dumps.
+      - prevent: Upgrade to the latest version. If the count still grows, report it with both dumps.
     confirm: [{command: ziti agent stack, expect: at least as many goroutines with that stack}]
     alternatives: [{cause: The process is busy, check: the count falls when the traffic does}]
     references: ["https://github.com/openziti/ziti/issues"]
