@@ -207,7 +207,8 @@ func TestTwoBootstraps_ResolvedByResetAndJoin(t *testing.T) {
 		t.Fatalf("findings = %q", ids)
 	}
 	for _, d := range r.Diagnoses {
-		if !isInfo(d) && (d.Status != diagnosis.Resolved || len(d.Remediation) > 0) {
+		repairs := slices.ContainsFunc(d.Remediation, func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRepair })
+		if !isInfo(d) && (d.Status != diagnosis.Resolved || repairs) {
 			t.Errorf("%s: status %s with %d steps, want it resolved", d.ID, d.Status, len(d.Remediation))
 		}
 	}

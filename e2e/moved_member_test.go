@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"zlog/internal/data/diagnosis"
 )
 
 var clusterCommand = regexp.MustCompile(`ziti agent cluster ([a-z-]+)(?:.* (--voter=\S+))?`)
@@ -21,6 +23,9 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 		d := diagnoseJSON(t, "", dir).Diagnoses[0]
 		var got []string
 		for _, step := range d.Remediation {
+			if step.Purpose == diagnosis.ToConfirm {
+				continue
+			}
 			for _, m := range clusterCommand.FindAllStringSubmatch(step.Command, -1) {
 				got = append(got, strings.TrimSpace(m[1]+" "+m[2]))
 			}

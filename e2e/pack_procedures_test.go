@@ -240,7 +240,7 @@ func TestPackProcedures_CommandDoesWhatTheStepSays(t *testing.T) {
 	promises := map[*regexp.Regexp]*regexp.Regexp{}
 	for instruction, command := range map[string]string{
 		`(?:^|, )(?i:install|reinstall|downgrade) `:   `install|modprobe|zlog rules`,
-		`(?:^|, )(?i:delete) `:                        `delete|rm |down -v|release|disable|zlog rules`,
+		`(?:^|, )(?i:delete) `:                        `delete|rm |down -v|release|disable|--fix-invalid|zlog rules`,
 		`(?:^|, )(?i:restart) `:                       `(?i)restart|start|up -d|delete pod|zlog rules`,
 		`(?:^|, )(?i:list) the (edge )?routers\b.*,`:  `edge-routers|list routers`,
 		`^List the (edge )?routers (common|that the)`: `edge-routers`,

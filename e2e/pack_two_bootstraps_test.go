@@ -149,6 +149,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(old, c.keep, "", " cluster remove "+c.reset+" .*&& .* cluster add "+regexp.QuoteMeta(c.address)+" --app-type")
 	step(rejoins && !old, c.keep, "", add+" --app-type")
 	step(old, c.reset, "`raft.minClusterSize` back", "sed |edit configmap")
+	step(true, "", "exactly one controller", "^$")
 	step(true, "", "", `zlog --after before.json after/$`)
 	return steps
 }

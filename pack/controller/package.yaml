@@ -206,7 +206,7 @@ signatures:
         check: run `docker compose config`, or review the file passed to `bootstrap.bash`.
         if: {not-text: [something went wrong]}
       - cause: A joining controller was not given the first controller's root CA certificate and key.
-        check: run `ls <dir>/root/certs <dir>/root/keys`.
+        check: run `ls root/certs root/keys` in the directory that `ZITI_CLUSTER_NODE_PKI` names.
         confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
     steps:
       - repair: Fix the preceding error, then rerun the script.

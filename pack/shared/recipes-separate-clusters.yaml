@@ -64,7 +64,7 @@ recipes:
 
   - id: recipe-confirm-repair
     title: Confirm a repair from the new logs
-    purpose: repair
+    purpose: confirm
     steps:
       - do: >-
           Export each controller's log again into a new directory, `after/`, next to the old logs, and confirm that the

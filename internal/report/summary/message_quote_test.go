@@ -11,7 +11,7 @@ func TestQuote_ShowsErrorOfMultilineAndNestedRecords(t *testing.T) {
 
 		`{"level":"error","msg":"start","error":"no such host\nTo fix\nthis,\nedit\nit"}`: `start: no such host\nTo fix\nthis,\nedit\nit`,
 
-		`{"level":"error","msg":"start","error":"no such host` + strings.Repeat(`\nTo fix this, edit it.`, 20) + `"}`: "start: no such host …",
+		`{"level":"error","msg":"start","error":"no such host` + strings.Repeat(`\nTo fix this, edit it.`, 20) + `"}`: "start: no such host (+20 lines)",
 
 		`{"error":{"cause":{"field":"name","reason":"is required"},"code":"INVALID"}}`: "INVALID: name: is required",
 
