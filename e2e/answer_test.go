@@ -17,6 +17,7 @@ import (
 const (
 	terminalWidth      = 80
 	maxLinesPerFinding = 32
+	linesForSteps      = 12 // of those; steps that need more are not cut
 )
 
 func TestAnswer_EveryFixture(t *testing.T) {
@@ -30,7 +31,9 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			findings := summary.Findings(r)
 			_, table, _ := strings.Cut(answer, "\n\nMembers") // it displaces neither evidence nor steps
 			table, _, _ = strings.Cut(table, "\n\n")
-			if got, limit := terminalLines(answer)-terminalLines(table), maxLinesPerFinding*max(1, len(findings)); got > limit {
+			beyond := max(0, terminalLines(stepsSection.FindString(answer))-linesForSteps)
+			got := terminalLines(answer) - terminalLines(table) - beyond
+			if limit := maxLinesPerFinding * max(1, len(findings)); got > limit {
 				t.Errorf("%d lines, want at most %d", got, limit)
 			}
 			if sentence := repeatedSentence(answer); sentence != "" {
@@ -67,15 +70,17 @@ func unwrap(text string) string { return strings.Join(strings.Fields(text), " ")
 var (
 	evidenceSection = regexp.MustCompile(`(?m)^(Evidence|Unrecognized errors).*\n(.+\n)*`)
 	stepsSection    = regexp.MustCompile(`(?m)^Next steps.*\n((?:.+\n)*)`)
+	commandLine     = regexp.MustCompile(`(?m)^ {7}\S.*$`)
 	listNumber      = regexp.MustCompile(`(?m)^ +\d+\. `)
 	blockBoundary   = regexp.MustCompile(`(?m)\n\n|^ +\d+\. |^ +Warning: `)
 	sentenceEnd     = regexp.MustCompile(`[.:](?: |$)`)
 )
 
-// repeatedSentence returns a sentence that appears twice in an answer, or "". Quoted log lines may repeat.
+// repeatedSentence returns a sentence that appears twice in an answer, or "". Log lines and commands may repeat.
 func repeatedSentence(answer string) string {
 	seen := map[string]bool{}
-	for _, block := range blockBoundary.Split(evidenceSection.ReplaceAllString(answer, ""), -1) {
+	prose := commandLine.ReplaceAllString(evidenceSection.ReplaceAllString(answer, ""), "")
+	for _, block := range blockBoundary.Split(prose, -1) {
 		for _, sentence := range sentenceEnd.Split(strings.ToLower(unwrap(block)), -1) {
 			if seen[sentence] && len(strings.Fields(sentence)) > 3 {
 				return sentence

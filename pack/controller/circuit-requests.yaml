@@ -64,26 +64,33 @@ signatures:
     operation: dial a service
     texts:
       - service %s has no terminators for instanceId %s # controller/network/network.go
-    capture: [error, routerId, operation, token]
+    capture:
+      error: error
+      routerId: routerId
+      operation: operation
+      token: token
+      instance: {field: text, regex: 'has no terminators for instanceId ([\w.@-]+)'}
     harmless-note: This is expected while the requested host restarts.
     retried: {subject: [error]}
-    meaning: >-
-      The service is hosted, but not under the instance ID that the client dialed. If the error ends without an ID,
-      the client specified none.
+    meaning: The service is hosted, but not under the instance ID that the client dialed ({instance|none}).
     causes:
       - cause: >-
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
           without an instance ID.
         check: look at the Identity column in `ziti edge list service terminators <name>`.
+        if: {unknown: instance}
       - cause: The host selected by `dialOptions.identity` or the SDK's identity dial option is offline.
         check: run `ziti edge list service terminators <name>`.
+        if: {known: instance}
       - cause: The requested instance ID is spelled differently from the host's.
         check: compare it with the Identity column in `ziti edge list service terminators <name>`.
+        if: {known: instance}
     steps:
       - check: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service} 'limit none'
+      - repair: If {instance|the host that you need} is not listed, start its tunneler or application.
+        if: {known: instance}
       - repair: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
-      - repair: If the host that you need is not listed, start it.
       - repair: >-
           If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
           `listenOptions` in `host.v1`.
@@ -273,6 +280,9 @@ signatures:
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
         check: run `ziti edge list services 'id="<id>"'`.
+      - cause: No service policy gives the identity access to the service.
+        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        if: {not-text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
       - id: tunnel-create-terminator
         cause: If the service still exists, the router's identity no longer has a Bind policy for it.
         check: run `ziti edge policy-advisor identities ROUTER SERVICE -q`.
@@ -280,6 +290,9 @@ signatures:
     steps:
       - check: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{serviceId|the service ID}"'
+      - check: If the service exists, check the identity's policies.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: not tunnel-create-terminator
       - repair: If the service was recreated, wait a minute for the client to refresh its service list.
         for: just-began
       - repair: If the client keeps using the old ID, restart it, which drops its connections.

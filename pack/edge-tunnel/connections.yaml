@@ -216,6 +216,7 @@ signatures:
       - investigate: >-
           Read the log of the backend server of {services|the service that the `incoming connection` line just before
           each failure names}.
+      - repair: Fix what that log reports. If a proxy is in front of the server, check its backends.
     samples:
       match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] closing']

@@ -165,6 +165,7 @@ signatures:
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
         check: run `ziti edge list service configs <service> -j`.
         after: [write-service-config, dial-config-changed]
+      - {id: no-local-port, if: {text: [address not available]}}
       - id: known-error
         if: {text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}
       - {id: local-error, if: {not-text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}}
@@ -183,7 +184,7 @@ signatures:
       - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
         run-on: the affected host
-        for: [not name-unknown, connect-fails]
+        for: [not name-unknown or no-local-port, connect-fails]
       - repair: If that fails, start the server or open the firewall.
         for: [not known-error, server-down]
         risky: true

@@ -194,7 +194,6 @@ signatures:
       - cause: The host has too little memory, or another process is using it.
         check: run `ps -eo pid,rss,comm --sort=-rss | head`.
         if: {not-text: [Memory cgroup out of memory]}
-        confirmed-by: [Killed process]
       - cause: The service's or container's memory limit is too low.
         check: run `systemctl show <unit> -p MemoryMax`.
         confirmed-by: [Memory cgroup out of memory]
@@ -213,7 +212,12 @@ signatures:
           Add memory to the host or, if the process reached its limit, raise the service's `MemoryMax` or the
           container's limit.
         for: not killed-process
-      - prevent: Add memory to the host, or move other workloads elsewhere.
+      - investigate: >-
+          Compare `anon-rss` in the message with the host's memory. A process that used most of it, and far more than
+          usual, is leaking and needs an upgrade.
+        command: free -m
+        for: [killed-process, not own-limit]
+      - prevent: Otherwise, add memory to the host, or move other workloads elsewhere.
         for: [killed-process, not own-limit]
       - investigate: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
         command: '@agent pprof-heap -o heap.pprof'

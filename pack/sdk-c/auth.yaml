@@ -107,7 +107,7 @@ signatures:
       - id: configuration-invalid
         cause: The identity file is corrupt, or its private key cannot be read.
         if: {text: [configuration is invalid]}
-      - {id: software-caused-connection, if: {text: [software caused connection abort, not authorized]}}
+      - {id: controller-answered, if: {text: [software caused connection abort, not authorized, Unauthorized]}}
       - {id: controller-unavailable, if: {text: [CONTROLLER_UNAVAILABLE]}}
       - {id: invalid-auth, if: {text: [INVALID_AUTH]}}
     steps:
@@ -120,7 +120,7 @@ signatures:
       - check: Check that the controller is reachable; the client retries automatically.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        for: [not software-caused-connection, connect-fails]
+        for: [not controller-answered, connect-fails]
       - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host

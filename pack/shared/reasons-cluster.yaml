@@ -215,9 +215,9 @@ reasons:
       - investigate: Check the disk latency and the load. In a cluster, the leader's disk matters most.
         command: iostat -x 5 3; uptime
         run-on: the controller's host
-      - prevent: >-
-          If the disk is slow, move the data directory to faster storage. In a cluster, transfer leadership to another
-          voter in the meantime.
+      - repair: If the leader's disk is slow, transfer leadership to another voter, and then repair or replace the storage.
+        command: '@cluster transfer-leadership'
+        run-on: the leader
       - repair: If the disk keeps up, find the client that sends the most requests in the controller's log, and stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
 

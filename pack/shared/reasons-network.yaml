@@ -577,10 +577,10 @@ reasons:
         if: {not-text: [dial, connect to]}
       - cause: The process started at boot before the address was assigned.
         check: restarting the process fixes it.
+        if: {not-text: [hosted_service]}
       - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled.
         check: run `ip -6 addr`.
       - {id: listen, if: {text: [listen]}}
-      - {id: dial, if: {text: [dial]}}
     steps:
       - check: Check the host's addresses and connection counts.
         command: ip -br addr; ss -s
@@ -589,10 +589,12 @@ reasons:
         run-on: '{.at|the affected host}'
         warning: binding 0.0.0.0 exposes the port on every interface, so review the firewall first.
         for: listen
-      - check: If there are thousands of connections, find the process that opens them.
-        command: sudo ss -tnp dst {.host}
+      - repair: >-
+          If there are thousands of connections, the host is out of ephemeral ports. Find the process that opens them,
+          and stop it or widen `net.ipv4.ip_local_port_range`.
+        command: sudo ss -tanp
         run-on: '{.at|the affected host}'
-        for: dial
+        for: not listen
 
   - id: socket-forbidden
     summary: socket access forbidden by Windows

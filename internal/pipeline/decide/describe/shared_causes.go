@@ -64,8 +64,7 @@ func (q question) hasErrorOfPeer() bool {
 		peers.Add(service.Providers().OfKind(inventory.Tunneler).Sorted()...)
 	}
 	atPeer := func(f *finding.Failure) bool { return !f.Of.Symptom && f.Observers.Meets(peers) }
-	atHost := func(m *event.Match) bool { return m.Capture("at") == "host" && m.Capture("error") != "" }
-	return slices.ContainsFunc(q.Incident.Members[1:], atPeer) || slices.ContainsFunc(q.Lines, atHost)
+	return slices.ContainsFunc(q.Incident.Members[1:], atPeer) || slices.ContainsFunc(q.Lines, isErrorOfHost)
 }
 
 // hosts returns the names in the place of a step, such as "ctrl2 and ctrl3, as root".
@@ -73,10 +72,19 @@ func (q question) hosts() []string {
 	return strings.Split(strings.ReplaceAll(strings.TrimSuffix(q.host, ", as root"), " and ", ", "), ", ")
 }
 
+// isListedAsRunning reports whether the finding's member table shows a host as running, by its own log.
+func (q question) isListedAsRunning(name string) bool {
+	if q.Trouble() == nil {
+		return false
+	}
+	st := q.Trouble().Snapshot.Find(name)
+	return st != nil && st.HasLog && st.State == diagnosis.MemberRunning
+}
+
 // isHostDown reports whether the log of each host ends with a shutdown.
 func (q question) isHostDown() bool {
 	return generic.Every(q.hosts(), func(name string) bool {
-		return q.Scope.History.PeriodsOf(name).Last().State == diagnosis.MemberStopped
+		return !q.isListedAsRunning(name) && q.Scope.History.PeriodsOf(name).Last().State == diagnosis.MemberStopped
 	})
 }
 
@@ -84,8 +92,8 @@ func (q question) isHostDown() bool {
 func (q question) isHostRunning() bool {
 	return !q.Last.IsZero() && generic.Every(q.hosts(), func(name string) bool {
 		periods := q.Scope.History.PeriodsOf(name)
-		return periods.At(q.Last.Add(-event.Nearby)).IsProven() && periods.Last().State == diagnosis.MemberRunning &&
-			q.Last.Sub(q.From.Time) > event.Nearby
+		loggedOn := periods.At(q.Last.Add(-event.Nearby)).IsProven() && q.Last.Sub(q.From.Time) > event.Nearby
+		return loggedOn && periods.Last().State == diagnosis.MemberRunning || q.isListedAsRunning(name)
 	})
 }
 

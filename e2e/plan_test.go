@@ -1,0 +1,89 @@
+package e2e
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+func purposes(steps []diagnosis.Step) (all []diagnosis.Purpose) {
+	for _, st := range steps {
+		all = append(all, st.Purpose)
+	}
+	return all
+}
+
+func TestPlan_FitsTheStatusOfEveryFixture(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	clusters, _ := filepath.Glob(filepath.Join("testdata", "raft", "*", "answer.golden"))
+	dirs := fixtureDirs(t)
+	for _, golden := range clusters {
+		dirs = append(dirs, filepath.Dir(golden))
+	}
+	counted := map[bool]int{}
+	for _, dir := range dirs {
+		findings := summary.Findings(diagnoseJSON(t, "", logsIn(t, dir)...))
+		if len(findings) == 0 || findings[0].Role != diagnosis.RootCause {
+			continue
+		}
+		d, plan := findings[0], purposes(findings[0].Remediation)
+		counted[d.Past()]++
+		changes := slices.Contains(plan, diagnosis.ToRestore) || slices.Contains(plan, diagnosis.ToRepair)
+		switch {
+		case d.Past() && (changes || len(plan) == 0):
+			t.Errorf("%s is resolved, and has the plan %q", dir, plan)
+		case !d.Past() && (len(plan) < 2 || slices.Index(plan, diagnosis.ToConfirm) != len(plan)-1):
+			t.Errorf("%s is ongoing, and has the plan %q", dir, plan)
+		}
+	}
+	if counted[true] < 5 || counted[false] < 30 {
+		t.Errorf("%d resolved and %d ongoing incidents were checked", counted[true], counted[false])
+	}
+}
+
+func TestPlan_HostsErrorExplainsRejectedDials(t *testing.T) {
+	t.Parallel()
+	const rejected = "failed to establish connection with terminator address t1. error: (rejected by application)"
+	for reason, fix := range map[string]string{
+		"address not available": "ephemeral ports",
+		"too many open files":   "limit",
+	} {
+		logs := workingNetwork()
+		for second := 600; second < 1800; second += 30 {
+			at := secondsAfterEight(second)
+			logs["router-b.log"] += goLine(at, "error", "failure while handling route update", "error", rejected,
+				"circuitId", fmt.Sprint("c", second), "serviceId", "sv1")
+		}
+		logs["host.log"] += cLine(secondsAfterEight(1770), "ERROR",
+			"hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: "+reason)
+		steps := fmt.Sprint(firstFinding(t, logs).Remediation)
+		if !strings.Contains(steps, fix) || strings.Contains(steps, "add it to the host config") {
+			t.Errorf("%s: %s", reason, steps)
+		}
+	}
+}
+
+// The controller's API does not depend on the routers, so the two are separate incidents with their own steps.
+func TestPlan_OfflineRouterDoesNotExplainRejectedTokens(t *testing.T) {
+	t.Parallel()
+	logs := workingNetwork()
+	logs["ctrl1.log"] += goLine("08:10:00", "info", "connected router disabled, disconnecting router", "routerId", "rb")
+	for second := 600; second < 1800; second += 30 {
+		at := secondsAfterEight(second)
+		logs["ctrl1.log"] += goLine(at, "error", "router disabled", "routerId", "rb") +
+			goLine(at, "error", "failed to validate candidate JWT at index 0", "error",
+				"audience validation failed: audience value is invalid, no audiences matched the expected audience")
+		logs["router-b.log"] += goLine(at, "error", "unable to connect controller", "error", "error connecting ctrl (EOF)")
+	}
+	r := diagnoseFiles(t, logs)
+	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "idp-token-audience-wrong" })
+	if i < 0 || r.Diagnoses[i].Role != diagnosis.RootCause || len(summary.Findings(r)) != 2 {
+		t.Error(describeDecision(r))
+	}
+}
