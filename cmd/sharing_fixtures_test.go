@@ -136,6 +136,15 @@ func cliOutputs(t *testing.T) (files map[string]string, session string) {
 	return files, session
 }
 
+// rejectedDials returns a tunneler's log in which dials to quokka-wiki fail for 20 minutes.
+func rejectedDials(reason string) (log string) {
+	for minute := range 20 {
+		log += fmt.Sprintf("[2026-03-03T10:%02d:00.000Z]   ERROR ziti-sdk:connect.c:1071 connect_reply_cb() "+
+			"conn[0.%[1]d/x/Connecting](quokka-wiki) failed to connect, reason=%s\n", minute, reason)
+	}
+	return log
+}
+
 func sharingFixtures(t *testing.T) map[string]sharingFixture {
 	t.Helper()
 	past, future := time.Date(2002, 1, 1, 0, 0, 0, 0, time.UTC), time.Date(2999, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -147,6 +156,22 @@ func sharingFixtures(t *testing.T) map[string]sharingFixture {
 	return map[string]sharingFixture{
 		"CLI output":          {files: outputs, private: planted, strict: ids},
 		"CLI output in a log": {files: map[string]string{"tty.log": line + session + line}, private: planted, strict: ids},
+		"a cause that the policy advisor confirms": {
+			files: map[string]string{
+				"client.log": rejectedDials("service sv1 has no terminators"),
+				"out.txt":    "OKAY : gw-dibbler (0) -> quokka-wiki (2) Common Routers: (0/0) Dial: N Bind: Y \n",
+			},
+			finding: "dial-nobody-hosts", private: planted,
+		},
+		"instance IDs": {
+			files: map[string]string{
+				"client.log": rejectedDials("service sv1 has no terminators for instanceId bettong"),
+				"out.txt": `$ ziti edge list service terminators quokka-wiki -j
+{"data": [{"id": "t1", "serviceId": "sv1", "service": {"name": "quokka-wiki"}, "routerId": "r1", "binding": "edge",
+  "identity": "antechinus"}]}`,
+			},
+			finding: "dial-instance-not-hosted", private: planted,
+		},
 		"lists": {
 			files: map[string]string{
 				"edge-routers.json": sharedRouterList, "terminators.json": sharedTerminatorList,

@@ -61,6 +61,11 @@ const (
 	ServerDown       SharedCause = "server-down"
 	OthersSucceed    SharedCause = "others-succeed"
 	RouterOffline    SharedCause = "router-offline"
+	NoServicePolicy  SharedCause = "no-service-policy"
+	NoRouterPolicy   SharedCause = "no-router-policy"
+	NoHostConfig     SharedCause = "no-host-config"
+	NoTerminator     SharedCause = "no-terminator"
+	NoLink           SharedCause = "no-link"
 )
 
 // stages are those of a network request, in order. Each has a shared cause, which is its name with stageSuffix.
@@ -68,10 +73,18 @@ var stages = []string{"dns", "connect", "tls", "response"}
 
 const stageSuffix = "-fails"
 
+// ListedCauses are the shared causes that the output of the ziti CLI decides.
+var ListedCauses = []SharedCause{NoServicePolicy, NoRouterPolicy, RouterOffline, NoHostConfig, NoTerminator, NoLink}
+
 // SharedCauses lists the shared causes.
-var SharedCauses = []SharedCause{
+var SharedCauses = append([]SharedCause{
 	AnyCause, Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, Stopped, Restarted, ClockWrong, Loopback, ServerDown,
-	OthersSucceed, RouterOffline, "dns-fails", "connect-fails", "tls-fails", "response-fails",
+	OthersSucceed, "dns-fails", "connect-fails", "tls-fails", "response-fails",
+}, ListedCauses...)
+
+// RefersTo reports whether any of the steps of a rule is for a shared cause.
+func RefersTo(steps []RemediationStep, shared SharedCause) bool {
+	return slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.refersTo(string(shared)) })
 }
 
 // parseCauses reads one entry of `for` or `state`: "a", "a or b", or either of them after "not".

@@ -75,9 +75,11 @@ func (c *checker) checkStepConditions(p position, id string, steps []Remediation
 }
 
 // unmarkedRisk says what is risky about a step of the pack that is not marked so, or returns "". The steps of a recipe
-// are covered by the step that inserts it.
+// are covered by the step that inserts it, and those of released packs have no purpose.
 func (c *checker) unmarkedRisk(p position, id string, step *RemediationStep) string {
-	if step.Risky || !c.set.builtin[p.file] || c.set.precompiled || c.set.recipes[id] != nil || step.Purpose.Looks() {
+	isOfPack := c.set.builtin[p.file] && !c.set.precompiled && c.set.recipes[id] == nil
+	isCurrent := step.Purpose != "" || step.Recipe != "" && step.Do == "" && c.set.hasPurpose(step.Recipe)
+	if step.Risky || !isOfPack || !isCurrent || step.Purpose.Looks() {
 		return ""
 	}
 	if step.Impact == diagnosis.ImpactRemove || step.Impact == diagnosis.ImpactReset {
@@ -89,6 +91,11 @@ func (c *checker) unmarkedRisk(p position, id string, step *RemediationStep) str
 		}
 	}
 	return ""
+}
+
+// hasPurpose reports whether a recipe gives its steps a purpose.
+func (s *Set) hasPurpose(recipe string) bool {
+	return s.recipes[recipe] != nil && s.recipes[recipe].Purpose != ""
 }
 
 // maxQuotedStep is how much of a step an error quotes.

@@ -101,6 +101,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 				Impact: t.Impact, Member: t.Member, OpenPlatform: len(open.Platform) > 0,
 				Purpose: t.Purpose, Risky: t.Risky, AsksRunning: t.isFor(Stopped) && t.Purpose != diagnosis.ToRepair &&
 					t.Purpose != diagnosis.ToRestore,
+				AsksList: t.asksForList(),
 			})
 			continue
 		}

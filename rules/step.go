@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
 
@@ -75,6 +76,12 @@ func (s *RemediationStep) refersTo(id string) bool {
 // isFor reports whether one entry of the `for` of the step is exactly a shared cause.
 func (s *RemediationStep) isFor(shared SharedCause) bool {
 	return slices.Contains(s.For, string(shared))
+}
+
+// asksForList reports whether the step runs a command whose output would decide one of its causes.
+func (s *RemediationStep) asksForList() bool {
+	return s.Purpose == diagnosis.ToCheck && strings.HasPrefix(s.Command, "ziti ") &&
+		slices.ContainsFunc(ListedCauses, func(shared SharedCause) bool { return s.refersTo(string(shared)) })
 }
 
 // cause returns the rule's own cause with an ID, or nil.

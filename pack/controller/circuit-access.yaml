@@ -79,7 +79,7 @@ signatures:
     steps:
       - check: Check which of the two lists is missing the router.
         command: ziti edge list service edge-routers {.service} 'limit none'; ziti edge list identity edge-routers {.identity} 'limit none'
-        for: not tunnel-create
+        for: [not tunnel-create, no-router-policy]
       - repair: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
         risky: true
@@ -284,6 +284,7 @@ signatures:
     steps:
       - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
+        for: no-service-policy
       - repair: If Dial is N and access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.

@@ -38,6 +38,7 @@ signatures:
           needed.
       - check: If it was running, check that it has Bind access and a router in common with the service.
         command: ziti edge policy-advisor identities {.host} {.service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
         warning: verify the identity first, because it will receive the service's client traffic.
@@ -49,6 +50,7 @@ signatures:
           If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
           require.
         command: ziti edge list service configs {.service}
+        for: no-host-config
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {serviceId|the service name or ID}
     see-also: >-
@@ -69,27 +71,28 @@ signatures:
       routerId: routerId
       operation: operation
       token: token
-      instance: {field: text, regex: 'has no terminators for instanceId ([\w.@-]+)'}
+      instance-id: {field: text, regex: 'has no terminators for instanceId ([\w.@-]+)'}
     harmless-note: This is expected while the requested host restarts.
     retried: {subject: [error]}
-    meaning: The service is hosted, but not under the instance ID that the client dialed ({instance|none}).
+    meaning: The service is hosted, but not under the instance ID that the client dialed ({instance-id|none}).
     causes:
       - cause: >-
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
           without an instance ID.
         check: look at the Identity column in `ziti edge list service terminators <name>`.
-        if: {unknown: instance}
+        if: {unknown: instance-id}
       - cause: The host selected by `dialOptions.identity` or the SDK's identity dial option is offline.
         check: run `ziti edge list service terminators <name>`.
-        if: {known: instance}
+        if: {known: instance-id}
       - cause: The requested instance ID is spelled differently from the host's.
         check: compare it with the Identity column in `ziti edge list service terminators <name>`.
-        if: {known: instance}
+        if: {known: instance-id}
     steps:
       - check: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service} 'limit none'
-      - repair: If {instance|the host that you need} is not listed, start its tunneler or application.
-        if: {known: instance}
+        for: no-terminator
+      - repair: If {instance-id|the host that you need} is not listed, start its tunneler or application.
+        if: {known: instance-id}
       - repair: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
       - repair: >-
           If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
@@ -180,6 +183,7 @@ signatures:
     steps:
       - check: List the links and look for the two routers. The table shows their names, and the error their IDs.
         command: ziti fabric list links 'limit none'
+        for: no-link
       - repair: If they have no link, allow one to reach the other's link listener, or both to reach a third router.
       - check: If a link should exist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
@@ -292,7 +296,7 @@ signatures:
         command: ziti edge list services 'id="{serviceId|the service ID}"'
       - check: If the service exists, check the identity's policies.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        for: not tunnel-create-terminator
+        for: [not tunnel-create-terminator, no-service-policy]
       - repair: If the service was recreated, wait a minute for the client to refresh its service list.
         for: just-began
       - repair: If the client keeps using the old ID, restart it, which drops its connections.
@@ -332,6 +336,7 @@ signatures:
     steps:
       - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy
       - repair: >-
           If Dial is Y, restart the client, which drops its connections. Go SDK clients renew sessions automatically,
           but ziti-edge-tunnel and the desktop and mobile clients may not.

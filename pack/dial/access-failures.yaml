@@ -79,8 +79,8 @@ diagnoses:
     cause: The service's traffic never reaches the overlay.
     remedy:
       - check: Run the policy advisor to find any missing policy.
-        recipe: recipe-see-access
-        with: {client: '{dial.client}', service: '{dial.service}'}
+        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
+        for: no-service-policy
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
@@ -107,8 +107,8 @@ diagnoses:
       fail without being logged.
     remedy:
       - check: Run the policy advisor to find any missing policy.
-        recipe: recipe-see-access
-        with: {client: '{lack.client}', service: '{lack.one}'}
+        command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service} -q
+        for: no-service-policy
       - repair: >-
           If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
           keeping the policy's other roles.
@@ -139,8 +139,8 @@ diagnoses:
     cause: Either no Dial policy covers the identity and the service, or the client fails its posture checks.
     remedy:
       - check: Run the policy advisor to find any missing policy.
-        recipe: recipe-see-access
-        with: {client: '{dial.client}', service: '{dial.service}'}
+        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
+        for: no-service-policy
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
@@ -179,6 +179,7 @@ diagnoses:
           List the edge routers of the identity and of the service. A dial needs an online router that is in both
           lists.
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
+        for: no-router-policy or router-offline
       - repair: >-
           If they have none in common, add one with an edge router policy or a service edge router policy. If the
           common routers are offline, start them.
@@ -215,8 +216,8 @@ diagnoses:
     cause: This usually means a missing Dial policy or a failed posture check.
     remedy:
       - check: Run the policy advisor to find any missing policy.
-        recipe: recipe-see-access
-        with: {client: '{dial.client}', service: '{dial.service}'}
+        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
@@ -290,6 +291,7 @@ diagnoses:
         warning: restarting drops the client's connections.
       - check: If dials still fail, check whether the client has lost its Dial access.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
+        for: no-service-policy or no-router-policy
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: Y`'
@@ -318,11 +320,12 @@ diagnoses:
           List the edge routers of the identity and of the service. A dial needs an online router that is in both
           lists.
         command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
+        for: no-router-policy
       - repair: If the identity is missing the router, create an edge router policy.
-        command: ziti edge create edge-router-policy {policy|a name for the policy} --identity-roles @{dial.client|the client identity} --edge-router-roles @{edge-router|the name of the edge router}
+        command: ziti edge create edge-router-policy {dial.client|the client identity}-routers --identity-roles @{dial.client|the client identity} --edge-router-roles @{dial.router|the name of the edge router}
         risky: true
       - repair: If the service is missing the router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {policy|a name for the policy} --service-roles @{dial.service} --edge-router-roles @{edge-router|the name of the edge router}
+        command: ziti edge create service-edge-router-policy {dial.service}-routers --service-roles @{dial.service} --edge-router-roles @{dial.router|the name of the edge router}
         risky: true
     confirm:
       - command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service|the service}

@@ -88,6 +88,7 @@ signatures:
         for: stopped
       - check: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: 'If the identity that should host the service is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
         warning: verify the identity first, because it will receive the service's traffic.

@@ -98,19 +98,26 @@ diagnoses:
     summary: At the time of these dials, no host had a terminator for {dial.services}. {dial.whom}
     resolved-summary: No host had a terminator for {dial.services}. {dial.changed| }
     cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
+    causes:
+      - {cause: The hosting identity has no Bind policy., if: {state: no-service-policy}}
+      - {cause: The hosting identity has no online edge router., if: {state: no-router-policy or router-offline}}
+      - cause: >-
+          The policies allow the service to be hosted, so its host is stopped, is not connected or has no host config.
     remedy:
-      - repair: If the hosting tunneler or application is not running, start it.
+      - repair: If the hosting tunneler or application is not running, start it. If it is, it may need a restart.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
         for: stopped
-      - check: >-
-          Check that the hosting identity has Bind access and an online edge router. If it has both and is running, it
-          may need a restart.
+      - check: Check that the hosting identity has Bind access and an online edge router.
         command: ziti edge policy-advisor services {dial.service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
         risky: true
+      - check: Check that the service has a host config, which tunnelers require.
+        command: ziti edge list service configs {dial.service} -j
+        for: no-host-config
       - confirm: Confirm that the service has a terminator again.
         command: ziti edge list terminators 'service.name="{dial.service|the service}" or service="{dial.service|the service}"'
       - investigate: Find out why the hosting tunneler had no terminator.
@@ -581,6 +588,7 @@ diagnoses:
     remedy:
       - check: List the instance IDs of the service, shown in the Identity column.
         command: ziti edge list terminators 'service.name="{dial.service}"'
+        for: no-terminator
       - repair: If the host that clients need is missing, start it.
       - repair: >-
           Otherwise, make `dialOptions.identity` match `listenOptions.identity` or `bindUsingEdgeIdentity`, or remove
@@ -617,6 +625,7 @@ diagnoses:
         warning: an update replaces the list of configs, so clients lose any that you leave out.
       - check: 'If it has one, check that the identity has `Bind: Y`.'
         command: ziti edge policy-advisor services {dial.service} -q
+        for: no-service-policy
     confirm:
       - command: ziti edge list configs 'true limit none'
         expect: none of the service's configs has the type host.v1
@@ -645,6 +654,7 @@ diagnoses:
     remedy:
       - check: Run the policy advisor to find the missing policy.
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
+        for: no-service-policy
       - repair: 'If it shows `Bind: N`, create a Bind policy for the identity.'
         command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
@@ -653,6 +663,7 @@ diagnoses:
           If it shows no common routers, list those of the identity and of the service to find the missing router
           policy.
         command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}
+        for: no-router-policy
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`, or no common routers'

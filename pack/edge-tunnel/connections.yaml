@@ -449,6 +449,7 @@ signatures:
     steps:
       - check: 'Check that the identity has access to the service (`Dial: Y`).'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
       - repair: >-

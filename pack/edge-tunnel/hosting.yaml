@@ -32,6 +32,7 @@ signatures:
     steps:
       - check: Check that the identity has Bind access to the service.
         command: ziti edge policy-advisor services {service} -q
+        for: no-service-policy
       - repair: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.identity|the name of the hosting identity}' --service-roles '@{service}'
         warning: >-
@@ -87,6 +88,7 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - check: If it has none, check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If the log also shows `unable to host service`, fix the missing access. Hosting resumes only when the
           service list changes.
@@ -123,6 +125,7 @@ signatures:
         run-on: that router's host
       - check: If every router rejects it, check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service} -q
+        for: no-service-policy
     see-also: >-
       Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
       `connId` and, in 2.0 and later, the `identityId`.

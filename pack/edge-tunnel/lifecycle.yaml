@@ -78,6 +78,7 @@ signatures:
     steps:
       - check: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        for: no-service-policy
       - repair: >-
           If the identity should have Dial or Bind but lacks it, restore the service policy or the role attribute that
           granted it. Include the other roles or attributes, because an update replaces the list.

@@ -169,6 +169,7 @@ signatures:
     steps:
       - check: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links 'true limit none'
+        for: no-link
       - check: >-
           If the link is still down, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers 'true limit none'
@@ -199,6 +200,7 @@ signatures:
     steps:
       - check: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
         command: ziti fabric list links 'true limit none'
+        for: no-link
     see-also: '`link closed` follows.'
 
   - id: link-dialled-to-wrong-router
@@ -277,6 +279,7 @@ signatures:
     steps:
       - check: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links 'true limit none'
+        for: no-link
       - check: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host

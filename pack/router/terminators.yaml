@@ -63,6 +63,7 @@ signatures:
     steps:
       - check: Check which of the router's policies for the service is missing.
         command: ziti edge policy-advisor identities {.router} {service} -q
+        for: no-service-policy or no-router-policy
       - repair: If the service is not allowed on this router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{.router}
         for: not invalid-service
@@ -247,6 +248,7 @@ signatures:
     steps:
       - check: Check that Bind is Y for the hosting identity.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
+        for: no-service-policy
       - repair: If Bind is N and access was removed by mistake, recreate the Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.

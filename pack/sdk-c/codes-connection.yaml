@@ -48,6 +48,7 @@ signatures:
     steps:
       - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-router-policy or router-offline
       - repair: >-
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
           policy.

@@ -74,6 +74,7 @@ signatures:
         run-on: the client
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy or no-router-policy or router-offline
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:zitilib.c:628 on_ziti_connect() failed to establish ziti connection: -24(connection is closed)'
@@ -107,18 +108,21 @@ signatures:
     steps:
       - check: List the service's terminators and their identities.
         command: ziti edge list terminators 'service.name="{service}"'
+        for: no-terminator
       - repair: If there are none, start the hosting tunneler or application.
         command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
         for: stopped
       - check: If the hosting tunneler is running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: If the identity should host the service but lacks permission, create a Bind policy.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
         warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
         risky: true
       - check: Check that the service has a host config, which tunnelers require.
         command: ziti edge list service configs {service} -j
+        for: no-host-config
       - repair: >-
           Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or
           `bindUsingEdgeIdentity` in the host config.
@@ -264,6 +268,7 @@ signatures:
     steps:
       - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        for: no-service-policy
       - repair: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
@@ -300,6 +305,7 @@ signatures:
       - repair: Retry the connection.
       - check: If it fails again, check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        for: no-service-policy
       - repair: If it has access, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
@@ -334,6 +340,7 @@ signatures:
     steps:
       - check: Check that the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        for: no-router-policy or router-offline
       - repair: If they have no router in common, allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
         risky: true
@@ -369,6 +376,7 @@ signatures:
     steps:
       - check: Check that the hosting identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-router-policy or router-offline
       - repair: If they have none, start an allowed router or allow them an online one.
         risky: true
       - repair: If they have one, make its advertised address reachable from the hosting application.
@@ -450,6 +458,7 @@ signatures:
     steps:
       - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q
+        for: no-service-policy
       - repair: If the identity should have access, create a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
@@ -506,10 +515,10 @@ signatures:
         for: controller-unavailable
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        for: not no-edge-routers
+        for: [not no-edge-routers, no-service-policy or no-router-policy or router-offline]
       - check: Find out whether it is the identity or the service that has no router.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        for: no-edge-routers
+        for: [no-edge-routers, no-router-policy or router-offline]
       - repair: If the identity has no router, allow it to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
         for: no-edge-routers
@@ -540,6 +549,7 @@ signatures:
     steps:
       - check: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        for: no-router-policy or router-offline
       - repair: If the identity has no router, allow it to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
         risky: true

@@ -169,6 +169,7 @@ signatures:
     steps:
       - check: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
       - repair: >-

@@ -339,6 +339,7 @@ signatures:
     steps:
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If the advisor shows no Dial or Bind permission and the identity should have it, add the missing policy.
           Otherwise, start an allowed router or satisfy the posture check.
@@ -369,6 +370,7 @@ signatures:
     steps:
       - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-router-policy or router-offline
       - repair: >-
           If no router is allowed, add one to an edge router policy of the identity and to a service edge router
           policy of the service.

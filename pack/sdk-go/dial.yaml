@@ -79,6 +79,7 @@ signatures:
     steps:
       - check: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
       - repair: >-
@@ -124,7 +125,7 @@ signatures:
         for: session-invalid
       - check: Check that the identity has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        for: access-denied
+        for: [access-denied, no-service-policy]
       - repair: If it should have access, add it to a Dial or Bind policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
@@ -172,6 +173,7 @@ signatures:
     steps:
       - check: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-router-policy or router-offline
       - repair: >-
           If they have none, start an allowed router or allow one in the edge router policies. If they have one, make
           its advertised address reachable from the client.

@@ -37,6 +37,7 @@ signatures:
     steps:
       - check: 'Check that the identity still has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+        for: no-service-policy
       - repair: If Bind permission was removed by mistake, restore it.
         command: ziti edge create service-policy {.name|a name for the policy} Bind --identity-roles @{.identity} --service-roles '@{service}'
         warning: the identity can then receive the service's traffic immediately, so confirm first that it should.
@@ -115,6 +116,7 @@ signatures:
         command: ziti edge list service terminators {.service}
       - check: If it has none, check the identity's Bind permission and routers, and restore what is missing.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy or no-router-policy or router-offline
     see-also: The router logs the same `connId`.
 
   - id: go-hosted-service-gone

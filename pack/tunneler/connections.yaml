@@ -66,6 +66,7 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+        for: no-service-policy or no-router-policy or router-offline
     see-also: >-
       `[c/…]` in the error is the `circuitId` used in controller and router logs. A router's built-in tunneler logs
       the same message.

@@ -188,6 +188,7 @@ signatures:
     steps:
       - check: 'Check that the identity has `Bind: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+        for: no-service-policy
       - repair: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
         command: ziti edge create service-policy {.policy|a name for the policy} Bind --identity-roles @{.identity} --service-roles @{service}
         warning: verify the identity first, because it will receive the service's traffic.
@@ -394,3 +395,4 @@ signatures:
     steps:
       - check: If connections fail, check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        for: no-service-policy or no-router-policy or router-offline

@@ -31,6 +31,7 @@ type Step struct {
 	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
+	AsksList      bool   `json:"-"` // it prints a list that zlog can read, and that decides a cause
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

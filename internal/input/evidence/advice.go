@@ -137,6 +137,9 @@ func (s *Set) addAdvice(p part) error {
 		}
 		if l.Position = row.Position; showsGroups && endsGroup {
 			s.listings.add(fmt.Sprintf("%s %q %q", l.Of, l.Service, l.Identity), l)
+		} else if c.entity == adviceEntity && c.identity != "" {
+			l = listing{Position: row.Position, Of: adviceEntity, Scope: scopeFiltered, Identity: row.Identity}
+			s.listings.add(fmt.Sprintf("%s of %q", l.Of, l.Identity), l)
 		}
 	}
 	return nil

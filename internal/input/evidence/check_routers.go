@@ -134,6 +134,9 @@ func (r *Report) skipWhatNeedsLogs() {
 
 func (t Terminator) cite() Citation {
 	text := fmt.Sprintf("id=%s service=%s router=%s", t.ID, t.ServiceName, t.RouterName)
+	if t.Instance != nil && *t.Instance != "" {
+		text += " instance=" + *t.Instance
+	}
 	return Citation{t.Position, KindTerminators, t.RouterName, text}
 }
 

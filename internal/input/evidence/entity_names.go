@@ -50,6 +50,11 @@ func (r *Report) IdentityNames() (names []string) {
 	for _, l := range r.set.listings.Rows {
 		names = append(names, l.Identity)
 	}
+	for _, t := range r.set.terminators.Rows {
+		if t.Instance != nil { // usually the name of the hosting identity
+			names = append(names, *t.Instance)
+		}
+	}
 	return slices.DeleteFunc(names, isEmpty)
 }
 

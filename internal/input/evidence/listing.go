@@ -3,6 +3,7 @@ package evidence
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // unknownTotal is the size of a list that does not state it.
@@ -75,12 +76,21 @@ func (s *Set) partialListing(of entity) *listing {
 	return partial
 }
 
+// maxCitedNames is the longest list of routers that a citation spells out.
+const maxCitedNames = 5
+
 func (l *listing) cite() Citation {
 	kind := map[entity]Kind{terminatorEntity: KindTerminators, routerEntity: KindRouters, linkEntity: KindLinks,
 		configEntity: KindServiceConfigs, adviceEntity: KindAdvice}[l.Of]
 	text := "the complete list of " + string(l.Of)
 	if l.Of == adviceEntity {
 		text = "the complete output of the policy advisor"
+	}
+	if owner := l.Service + l.Identity; owner != "" {
+		text += " for " + owner
+	}
+	if l.Of == routerEntity && len(l.Names) > 0 && len(l.Names) <= maxCitedNames {
+		text += ": " + strings.Join(l.Names, ", ")
 	}
 	return Citation{Position: l.Position, Kind: kind, Text: text}
 }

@@ -20,6 +20,8 @@ type Terminator struct {
 	ServiceName string `json:"service_name"` // the ID if the list has no name
 	RouterID    string `json:"router_id"`
 	RouterName  string `json:"router_name"` // the ID if the list has no name
+	// Instance is the ID under which clients address this host, or "" if it has none. It is nil if that is unknown.
+	Instance *string `json:"instance,omitempty"`
 }
 
 // Router is a row of "ziti edge list edge-routers" or "ziti fabric list routers".
@@ -70,8 +72,9 @@ func (s *Set) addTerminators(p part) error {
 	total, err := eachRow(p.text, []string{"id", "serviceId", "routerId"}, func(row gjson.Result, line int) {
 		service := fieldText(row, "serviceId")
 		router := fieldText(row, "routerId")
+		instance := cmp.Or(fieldText(row, "identity"), fieldText(row, "instanceId")) // in the edge and fabric lists
 		rows = append(rows, Terminator{
-			Position: p.at(line), ID: fieldText(row, "id"),
+			Position: p.at(line), ID: fieldText(row, "id"), Instance: &instance,
 			ServiceID: service, ServiceName: cmp.Or(fieldText(row, "service.name"), service),
 			RouterID: router, RouterName: cmp.Or(fieldText(row, "router.name"), router),
 		})
@@ -86,8 +89,12 @@ func (s *Set) addTerminatorTable(p part) error {
 	var rows []Terminator
 	t := parseTable(p.text)
 	for _, row := range t.rows {
-		rows = append(rows, Terminator{Position: p.at(row.line), ID: t.cell(row, "ID"),
-			ServiceName: t.cell(row, "SERVICE"), RouterName: t.cell(row, "ROUTER")})
+		terminator := Terminator{Position: p.at(row.line), ID: t.cell(row, "ID"),
+			ServiceName: t.cell(row, "SERVICE"), RouterName: t.cell(row, "ROUTER")}
+		if t.cell(row, "COST") != "" { // otherwise a pager has cut off the instance, which precedes it
+			terminator.Instance = new(cmp.Or(t.cell(row, "IDENTITY"), t.cell(row, "INSTANCE")))
+		}
+		rows = append(rows, terminator)
 	}
 	s.addTerminatorPage(p, rows, t.total)
 	return nil

@@ -3,6 +3,7 @@ package evidence
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -38,8 +39,11 @@ func proven(holds bool, cited ...Citation) Answer {
 	return Answer{Truth: No, Cited: cited}
 }
 
+// Likely returns the truth or, if that is unknown, what is presumed.
+func (a Answer) Likely() Truth { return cmp.Or(a.Truth, a.Presumed) }
+
 func (a Answer) presumed() Answer {
-	return Answer{Presumed: cmp.Or(a.Truth, a.Presumed), Cited: a.Cited}
+	return Answer{Presumed: a.Likely(), Cited: a.Cited}
 }
 
 // State answers questions about the network at the time when the user ran the ziti CLI, which the output does not show.
@@ -58,6 +62,7 @@ type State struct {
 	byService   map[string]*Advice
 	configs     []ServiceConfig
 	complete    map[listingKey]*listing // the last such listing
+	askedAbout  map[string]bool         // the identities whose rows the policy advisor was asked for
 	ofService   map[string]*listing     // by service: a complete listing that has its terminators
 }
 
@@ -72,7 +77,7 @@ func newState(set *Set, inv *inventory.Inventory) *State {
 		terminators: map[string][]Terminator{}, routers: map[string]*Router{}, links: map[[2]string]*Link{},
 		isLinked: map[string]bool{}, advice: map[string]*Advice{}, byIdentity: map[string]*Advice{},
 		byService: map[string]*Advice{}, configs: set.serviceConfigs,
-		complete: map[listingKey]*listing{}, ofService: map[string]*listing{},
+		complete: map[listingKey]*listing{}, ofService: map[string]*listing{}, askedAbout: map[string]bool{},
 	}
 	if inv != nil {
 		for _, pair := range inv.Pairs() {
@@ -112,6 +117,9 @@ func (s *State) indexListings(set *Set) {
 		if l.Scope == scopeUnstated && set.inCollection(l.Source) { // "zlog collect" uses no filter
 			l.Scope = scopeAll
 		}
+		if l.Of == adviceEntity && l.Identity != "" {
+			s.askedAbout[l.Identity] = true
+		}
 		if !l.Complete || l.Scope == scopeFiltered {
 			continue
 		}
@@ -144,6 +152,17 @@ func (s *State) serviceName(service string) (string, bool) {
 		return e.Name, e.HasName()
 	}
 	return service, service != ""
+}
+
+// ServiceName returns the name of a service, or its ID if no name is known.
+func (s *State) ServiceName(service string) string {
+	name, _ := s.serviceName(service)
+	return name
+}
+
+// IsEmpty reports whether there is no output to answer any question.
+func (s *State) IsEmpty() bool {
+	return len(s.terminators)+len(s.routers)+len(s.links)+len(s.advice)+len(s.configs)+len(s.complete) == 0
 }
 
 // whole returns a complete listing that is not known to be limited, or nil.
@@ -191,6 +210,28 @@ func (s *State) HasTerminator(service string) Answer {
 		return proven(false, whole.cite()).presumed()
 	}
 	return Answer{}
+}
+
+// HasInstance reports whether a service has a terminator with an instance ID, which is "" for a host without one. If
+// not, it also returns the IDs that the service has.
+func (s *State) HasInstance(service, instance string) (a Answer, others []string) {
+	rows := s.Terminators(service)
+	var cited []Citation
+	for _, t := range rows {
+		if t.Instance == nil {
+			return Answer{}, nil
+		} else if *t.Instance == instance {
+			return proven(true, t.cite()), nil
+		}
+		if !slices.Contains(others, *t.Instance) {
+			cited, others = append(cited, t.cite()), append(others, *t.Instance)
+		}
+	}
+	if len(rows) == 0 || s.allTerminatorsOf(rows[0].ServiceName) == nil {
+		return Answer{}, nil
+	}
+	slices.Sort(others)
+	return proven(false, cited...), others
 }
 
 // RouterOnline reports whether a router is connected to a controller.
@@ -272,6 +313,30 @@ func (s *State) CanDial(identity, service string) Answer {
 func (s *State) CanBind(identity, service string) Answer {
 	return s.access(identity, service, func(row *Advice) bool { return row.Bind })
 }
+
+// HasBinder reports whether a service policy lets any identity host a service.
+func (s *State) HasBinder(service string) Answer {
+	rows := s.Advice(service)
+	if i := slices.IndexFunc(rows, func(row Advice) bool { return row.Bind }); i >= 0 {
+		return proven(true, rows[i].cite())
+	}
+	service, _ = s.serviceName(service)
+	orphan := s.advice[adviceKey("", service)]
+	switch {
+	case len(rows) == 0 && orphan != nil:
+		return proven(false, orphan.cite())
+	case len(rows) == 0:
+		return Answer{}
+	case s.ofOwner(adviceEntity, service, "") != nil:
+		return proven(false, rows[0].cite())
+	case len(s.askedAbout) == 1: // the rows of one identity say nothing about the others
+		return Answer{}
+	}
+	return proven(false, rows[0].cite()).presumed()
+}
+
+// AdvisedServices returns the services that the policy advisor pairs with an identity, in order.
+func (s *State) AdvisedServices() []string { return slices.Sorted(maps.Keys(s.byService)) }
 
 func (s *State) access(identity, service string, allows func(*Advice) bool) Answer {
 	if row := s.pair(identity, service); row != nil {

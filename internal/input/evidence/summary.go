@@ -219,6 +219,9 @@ func (a *aliaser) lists(s *reducedSet) {
 		t.ServiceName = a.Service(t.ServiceName)
 		t.RouterID = a.Node(t.RouterID)
 		t.RouterName = a.Router(t.RouterName)
+		if t.Instance != nil && *t.Instance != "" {
+			t.Instance = new(a.Identity(*t.Instance))
+		}
 	}
 	for i := range s.Links {
 		l := &s.Links[i]

@@ -65,7 +65,7 @@ func Run(in Input, r *diagnosis.Result) {
 	}
 
 	linked := linkBySubject(in.Clusters, judged, judge.Checks(checks))
-	found := linked.Found
+	found := link.Settle(linked.Found, report.State)
 	for i, s := range in.Clusters {
 		brief[i] = append(brief[i], linked.Brief[s]...)
 		ledger.NoteBrief(brief[i])

@@ -45,10 +45,7 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	d.Summary = strings.Join(sentences, " ")
 	for _, o := range c.Outcomes() {
 		for _, x := range o.Cited {
-			cited := diagnosis.Evidence{
-				Source: x.Source, Line: x.Line, Node: x.Node, Text: x.Text, Count: 1,
-				Signature: "evidence:" + string(x.Kind),
-			}
+			cited := citeRow(x)
 			if len(d.Evidence) < maxEvidence && !slices.Contains(d.Evidence, cited) {
 				d.Evidence = append(d.Evidence, cited)
 			}

@@ -36,10 +36,15 @@ var tests = map[rules.SharedCause]test{
 	rules.RouterOffline:    {nil, question.areRoutersOnline},
 }
 
-// sharedCauses returns what the history shows about each shared cause of c.
+// sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.
 func sharedCauses(c *finding.Linked) func(rules.SharedCause, string) rules.Truth {
 	return func(cause rules.SharedCause, host string) rules.Truth {
+		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
 		switch t, q := tests[cause], (question{c, host}); {
+		case listed >= 0 && c.Settled[listed].Confirmed:
+			return rules.Confirmed
+		case listed >= 0:
+			return rules.Refuted
 		case t.confirms != nil && t.confirms(q):
 			return rules.Confirmed
 		case t.refutes != nil && t.refutes(q):

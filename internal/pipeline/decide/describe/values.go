@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -12,7 +13,7 @@ import (
 )
 
 // inferredValues returns the values that the incident of c supplies for read-only commands: when it began, an
-// affected service, and the router or address that it is about, if that is only one.
+// affected service and identity, and the router or address that it is about, if that is only one.
 func inferredValues(c *finding.Linked) rules.ValueFunc {
 	return func(name string) string {
 		if name == "time" {
@@ -30,6 +31,9 @@ func inferredValues(c *finding.Linked) rules.ValueFunc {
 				values = c.Incident.Services.Names()
 			}
 			values = values[:min(len(values), 1)] // they fail for one reason, so any of them will do
+		case "identity":
+			values = failingIdentities(c)
+			values = values[:min(len(values), 1)]
 		case "router":
 			values = lead.Targets.OfKind(inventory.Router).Names()
 		case "host", "port", "name":
@@ -44,6 +48,21 @@ func inferredValues(c *finding.Linked) rules.ValueFunc {
 		}
 		return values[0]
 	}
+}
+
+// startupLines is how many of a tunneler's first lines are searched for the name of its identity.
+const startupLines = 200
+
+// failingIdentities returns the tunnelers that log the lead of an incident, those that dial first. A node may be named
+// after its file, so the name counts only if its log has it too.
+func failingIdentities(c *finding.Linked) []string {
+	observers := c.Incident.Lead().Observers.OfKind(inventory.Tunneler)
+	hosts := observers.Without(c.Incident.Dialers)
+	return generic.Filter(append(observers.Without(hosts).Names(), hosts.Names()...), func(name string) bool {
+		return slices.ContainsFunc(c.Scope.History.Texts(name, startupLines), func(text string) bool {
+			return strings.Contains(text, "["+name+"]") || strings.Contains(text, "/"+name+".json")
+		})
+	})
 }
 
 // evidenceContext returns what the evidence of a finding shows, for choosing its steps and filling them in.

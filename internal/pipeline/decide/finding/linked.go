@@ -5,6 +5,8 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
+	"zlog/rules"
 )
 
 // Linked is a finding in its relation to the others. It is what package link returns. If it has a part in incidents,
@@ -23,6 +25,16 @@ type Linked struct {
 	Place       []string     // the nodes at fault
 	Impact      *diagnosis.Impact
 	Map         *diagnosis.IncidentMap
+	Settled     []Settlement // the confirmed ones first
+}
+
+// A Settlement is what the output of the ziti CLI shows about one possible cause of a finding.
+type Settlement struct {
+	Cause     rules.SharedCause
+	Confirmed bool              // otherwise it is refuted
+	Fault     string            // the ID of the text that states the cause, or "" if the finding itself does
+	Values    map[string]string // for that text
+	Cited     []evidence.Citation
 }
 
 // NewLinked returns a finding that is related to no other yet.

@@ -1,0 +1,136 @@
+package e2e
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// suggestedChecks are outages whose answer leaves the cause open. Their directory in testdata/checks has, as output.txt,
+// a terminal session in which the user runs what the answer suggests. It is written from the CLI's source.
+var suggestedChecks = []struct {
+	name string
+	logs []string // the arguments, if the logs are not in the same directory
+
+	headline, fix string
+}{
+	{
+		name: "no-edge-routers", logs: []string{"testdata/tunnelers/no-edge-routers"},
+		headline: "No edge router policy gives laptop-17 an edge router",
+		fix:      "create edge-router-policy laptop-17-routers --identity-roles '@laptop-17'",
+	},
+	{
+		name:     "dial-access-revoked",
+		headline: "No Dial policy allows laptop-17 to dial wiki",
+		fix:      "create service-policy wiki-dial Dial --identity-roles '@laptop-17' --service-roles @wiki",
+	},
+	{
+		name: "bind-policy-deleted",
+		logs: []string{"--until", "2026-08-24 04:00", "testdata/networks/bind-policy-deleted/ctrl-syd.log.gz",
+			"testdata/networks/bind-policy-deleted/ci-runner.log.gz"},
+		headline: "no Bind policy allows an identity to host it", fix: "create service-policy billing-api-bind Bind",
+	},
+	{
+		name:     "router-policy-narrowed",
+		headline: "The router policies give ci-runner no edge router in common with gitlab",
+		fix:      "--service-roles @gitlab --edge-router-roles @er-ams",
+	},
+	{name: "host-killed", headline: "Service orders-db has no terminators", fix: "systemctl start ziti-edge-tunnel"},
+	{name: "host-config-missing", headline: "orders-db has no host config", fix: "update service orders-db --configs"},
+	{name: "dial-identity-unmatched", headline: "disagree on whether to use instance IDs", fix: "service configs wiki"},
+}
+
+func stepWith(steps []diagnosis.Step, text string) int {
+	return slices.IndexFunc(steps, func(st diagnosis.Step) bool { return strings.Contains(st.Do+"\n"+st.Command, text) })
+}
+
+func TestChecks_OutputDecidesTheCause(t *testing.T) {
+	t.Parallel()
+	for _, c := range suggestedChecks {
+		t.Run(c.name, func(t *testing.T) {
+			dir := filepath.Join("testdata", "checks", c.name)
+			logs, output := c.logs, filepath.Join(dir, "output.txt")
+			if logs == nil {
+				logs = logsIn(t, dir)
+			}
+			before := diagnoseJSON(t, "", logs...).Diagnoses[0]
+			prompt, _, _ := strings.Cut(readText(t, output), "\n")
+			_, command, _ := strings.Cut(prompt, "$ ")
+			if i := stepWith(before.Remediation, "zlog can read the output"); i < 0 || before.Remediation[i].Command != command {
+				t.Fatalf("the answer does not ask for the output of %q: %+v", command, before.Remediation)
+			}
+
+			findings := summary.Findings(diagnoseJSON(t, "", append(slices.Clone(logs), output)...))
+			d := findings[0]
+			if len(findings) != 1 || d.ID != before.ID || !strings.Contains(d.Headline, c.headline) {
+				t.Errorf("%d findings, of which the first is %s: %s", len(findings), d.ID, d.Headline)
+			}
+			answered := slices.ContainsFunc(d.Remediation, func(st diagnosis.Step) bool {
+				return st.Command == command && st.Purpose != diagnosis.ToConfirm
+			})
+			if answered || stepWith(d.Remediation, c.fix) < 0 || d.Fault == "" && stepWith(d.Remediation, "create") >= 0 {
+				t.Errorf("want %q, and no step that the output has answered: %+v", c.fix, d.Remediation)
+			}
+			if !slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Source == output }) {
+				t.Errorf("the output is not cited: %+v", d.Evidence)
+			}
+		})
+	}
+}
+
+func adviceRow(identity string, own int, service string, other, online, common int, access string) string {
+	return fmt.Sprintf("OKAY : %s (%d) -> %s (%d) Common Routers: (%d/%d) %s \n\n",
+		identity, own, service, other, online, common, access)
+}
+
+func terminatorTable(service, instance string) string {
+	return fmt.Sprintf(`$ ziti edge list terminators 'service.name=%[1]q'
+{"data": [{"id": "t1", "serviceId": "s1", "service": {"name": %[1]q}, "routerId": "r1", "binding": "edge", "identity": %[2]q}]}
+`, service, instance)
+}
+
+func TestChecks_PipedOutput(t *testing.T) {
+	t.Parallel()
+	const (
+		noRouter, noHost = "testdata/tunnelers/no-edge-routers", "testdata/checks/host-killed/laptop-17.log.gz"
+		noInstance       = "testdata/checks/dial-identity-unmatched/laptop-17.log.gz"
+		dials, binds     = "Dial: Y Bind: N", "Dial: N Bind: Y"
+	)
+	client := adviceRow("laptop-17", 2, "orders-db", 2, 2, 2, dials)
+	for _, c := range []struct{ name, logs, output, fault string }{
+		{"the service has no router", noRouter, adviceRow("laptop-17", 2, "wiki", 0, 0, 0, dials), "service-router-policy-missing"},
+		{"the routers are offline", noRouter, adviceRow("laptop-17", 2, "wiki", 2, 0, 2, dials), "allowed-routers-offline"},
+		{"the log is named differently", noRouter, adviceRow("Anna", 0, "wiki", 2, 0, 0, dials), "edge-router-policy-missing"},
+		{"another service", noRouter, adviceRow("laptop-17", 2, "crm", 0, 0, 0, dials), ""},
+		{"other identities", noRouter,
+			adviceRow("a", 0, "wiki", 2, 0, 0, dials) + adviceRow("b", 0, "wiki", 2, 0, 0, dials), ""},
+		{"the host has no router", noHost, client + adviceRow("gw", 0, "orders-db", 2, 0, 0, binds), "edge-router-policy-missing"},
+		{"one of two hosts has a router", noHost,
+			adviceRow("gw1", 0, "orders-db", 2, 0, 0, binds) + adviceRow("gw2", 2, "orders-db", 2, 2, 2, binds), ""},
+		{"nobody may bind", noHost, client, "bind-policy-missing"},
+		{"the client's row says nothing about hosts", noHost,
+			"$ ziti edge policy-advisor identities laptop-17 orders-db -q\n" + client, ""},
+		{"another host is connected", noInstance, terminatorTable("wiki", "wiki-2"), "instance-not-bound"},
+		{"the host is back", noInstance, terminatorTable("wiki", "wiki.corp.ziti"), ""},
+	} {
+		findings := diagnoseJSON(t, c.output, c.logs, "-").Diagnoses
+		i := slices.IndexFunc(findings, func(d diagnosis.Diagnosis) bool { return d.Impact != nil })
+		if i < 0 || findings[i].Fault != c.fault {
+			t.Errorf("%s: want the fault %q in %+v", c.name, c.fault, findings)
+		}
+	}
+}
+
+// The output has no time, so it says nothing about an incident that is over.
+func TestChecks_ResolvedIncidentKeepsItsCause(t *testing.T) {
+	t.Parallel()
+	d := diagnoseJSON(t, "", "testdata/networks/bind-policy-deleted", "testdata/checks/bind-policy-deleted").Diagnoses[0]
+	if d.ID != "service-withdrawn" || d.Fault != "" {
+		t.Errorf("%s: %s", d.Label(), d.Headline)
+	}
+}

@@ -1,0 +1,320 @@
+package link
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// Settle decides the open causes of each current incident by the output of the ziti CLI. It returns the findings
+// without the failed checks that only repeat such a cause.
+func Settle(found []*finding.Linked, state *evidence.State) []*finding.Linked {
+	if state == nil || state.IsEmpty() {
+		return found
+	}
+	told := map[string]bool{"": true} // the identities and services whose policies a finding now describes
+	for _, c := range found {
+		if c.Incident == nil || c.Incident.Fault != nil || c.Status == diagnosis.Resolved {
+			continue
+		}
+		q := newInquiry(c, state)
+		c.Settled = q.settle()
+		if len(c.Settled) > 0 && c.Settled[0].Confirmed {
+			for _, name := range slices.Concat(q.services, q.names, q.blamed) {
+				told[name] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(found), func(c *finding.Linked) bool {
+		return c.Kind == finding.Check && len(c.Explains) == 0 && generic.Every(c.Outcomes(), func(o *evidence.Outcome) bool {
+			return o.Cited[0].Kind == evidence.KindAdvice && generic.Every(o.Mentions, func(s string) bool { return told[s] })
+		})
+	})
+}
+
+// A listTest asks the output whether one thing is in order. If not, the shared cause is confirmed, and fault has its text.
+type listTest struct {
+	cause rules.SharedCause
+	fault string
+	ask   func(q *inquiry, service string) reply
+}
+
+// listTests are in the order in which the controller needs these things. The first test of a cause that fails confirms
+// it. It is refuted if its last test passes.
+var listTests = []listTest{
+	{rules.NoServicePolicy, "bind-policy-missing", (*inquiry).hasAnyHost},
+	{rules.NoServicePolicy, "service-policy-missing", (*inquiry).hasAccess},
+	{rules.NoRouterPolicy, "edge-router-policy-missing", ofIdentity((*evidence.State).IdentityHasRouter)},
+	{rules.NoRouterPolicy, "service-router-policy-missing", func(q *inquiry, service string) reply {
+		return reply{Answer: q.state.ServiceHasRouter(service)}
+	}},
+	{rules.NoRouterPolicy, "router-policies-disjoint", ofPair((*evidence.State).ShareRouter)},
+	{rules.RouterOffline, "", (*inquiry).areNamedRoutersOnline},
+	{rules.RouterOffline, "allowed-routers-offline", (*inquiry).hasOnlineRouter},
+	{rules.NoHostConfig, "host-config-missing", (*inquiry).hasHostConfig},
+	{rules.NoTerminator, "instance-id-unused", (*inquiry).usesInstances},
+	{rules.NoTerminator, "instance-not-bound", (*inquiry).hasInstance},
+	{rules.NoTerminator, "terminator-missing", func(q *inquiry, service string) reply {
+		return reply{Answer: q.state.HasTerminator(service)}
+	}},
+	{rules.NoLink, "link-missing", (*inquiry).areLinked},
+}
+
+// A reply is an answer, and the identities or instance IDs that it is about.
+type reply struct {
+	evidence.Answer
+	about []string
+}
+
+// An inquiry puts the questions of one finding to the output.
+type inquiry struct {
+	c     *finding.Linked
+	state *evidence.State
+
+	services  []string
+	aboutHost bool     // the questions are about the identity that hosts the services, and not about a client
+	names     []string // the identities in that role, as the logs name them
+	routers   []string // the routers that the finding is about
+	instance  *string  // the instance ID that clients dial, if the finding is about one
+	blamed    []string // the identities of the confirmed causes, as the output names them
+}
+
+// hostsFault lists under symptoms the rules whose cause is on the hosting side, whoever logs them.
+const hostsFault = "bind-policy-missing"
+
+func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
+	lead := c.Incident.Lead()
+	services := inventory.Union(lead.Targets.OfKind(inventory.Service), c.Incident.Services)
+	hosts := services.WithProviders().OfKind(inventory.Tunneler)
+	observers := lead.Observers.OfKind(inventory.Tunneler)
+	q := &inquiry{c: c, state: state, services: services.Names(), routers: lead.Targets.OfKind(inventory.Router).Names()}
+	if advised := state.AdvisedServices(); len(q.services) == 0 && len(advised) == 1 {
+		q.services = advised
+	}
+	text := c.Scope.Rules.FaultText(hostsFault)
+	q.aboutHost = text != nil && slices.Contains(text.Symptoms, c.ID) ||
+		len(observers) > 0 && len(observers.Without(hosts)) == 0
+	if q.names = inventory.Union(observers, c.Incident.Dialers).Names(); q.aboutHost {
+		q.names = hosts.Names()
+	}
+	if unbound := c.Scope.Rules.FaultText("instance-not-bound"); unbound != nil && slices.Contains(unbound.Symptoms, c.ID) {
+		q.instance = new(q.value("instance-id"))
+	}
+	if from, to := q.value("from"), q.value("to"); from != "" && to != "" {
+		q.routers = []string{from, to}
+	}
+	return q
+}
+
+// value returns a capture of the finding's last line or, for a diagnosis, of the fact that it rests on.
+func (q *inquiry) value(name string) string {
+	if facts := q.c.Facts(); len(facts) > 0 {
+		return facts[len(facts)-1].Capture(name)
+	}
+	if len(q.c.Lines) == 0 {
+		return ""
+	}
+	return q.c.LastLine().Capture(name)
+}
+
+// settle runs the tests of the causes to which the finding's steps refer. Only the first confirmed cause is told.
+func (q *inquiry) settle() (all []finding.Settlement) {
+	var steps []rules.RemediationStep
+	if q.c.Kind == finding.Rule {
+		steps = q.c.Rule.Remedy.Get()
+	} else if q.c.Signature != nil {
+		steps = q.c.Signature.Steps.Get()
+	}
+	for _, cause := range rules.ListedCauses {
+		var last *finding.Settlement
+		for _, t := range listTests {
+			if t.cause == cause && rules.RefersTo(steps, cause) && (last == nil || !last.Confirmed) {
+				last = q.run(t)
+			}
+		}
+		if last != nil {
+			all = append(all, *last)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b finding.Settlement) int {
+		return generic.Btoi(b.Confirmed) - generic.Btoi(a.Confirmed)
+	})
+	return all
+}
+
+// run returns the result of a test for the first service that fails it, or else for the first that passes, or nil. The
+// services of an incident fail for one reason, so the user need not ask about them all.
+func (q *inquiry) run(t listTest) (result *finding.Settlement) {
+	for _, service := range append(slices.Clone(q.services), "")[:max(len(q.services), 1)] {
+		r := t.ask(q, service)
+		if r.Likely() == evidence.Unknown || r.Likely() == evidence.Yes && result != nil {
+			continue
+		}
+		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Likely() == evidence.No, Fault: t.fault, Cited: r.Cited,
+			Values: q.values(service, r.about)}
+		if result.Confirmed {
+			q.blamed = append(q.blamed, r.about...)
+			break
+		}
+	}
+	return result
+}
+
+// values returns the placeholders of a fault's text.
+func (q *inquiry) values(service string, about []string) map[string]string {
+	values := map[string]string{
+		"service": q.state.ServiceName(service), "names": textutil.AndAtMost(about, maxBlamed, "others"),
+		"access": "Dial", "verb": "dial", "routers": textutil.And(q.routers),
+	}
+	if len(about) > 0 {
+		values["name"], values["roles"] = about[0], "@"+strings.Join(about, ",@")
+	}
+	if q.aboutHost {
+		values["access"], values["verb"], values["host"] = "Bind", "host", values["name"]
+	}
+	if q.instance != nil {
+		values["instance"] = *q.instance
+	}
+	values["router"] = q.value("router")
+	if online := q.c.Incident.OnlineRouters; len(online) > 0 {
+		values["router"] = online[0]
+	}
+	return values
+}
+
+// maxBlamed is how many identities a sentence names before it counts the rest.
+const maxBlamed = 3
+
+// identities returns those in the output that the questions about a service concern. A log may be named differently
+// from its identity, so without a match they are the service's hosts, or the one client that the user asked about.
+func (q *inquiry) identities(service string) (names []string) {
+	names = generic.Filter(q.names, func(name string) bool {
+		return q.state.IdentityHasRouter(name).Truth != evidence.Unknown ||
+			q.state.CanDial(name, service).Truth != evidence.Unknown
+	})
+	if len(names) > 0 {
+		return names
+	}
+	for _, row := range q.state.Advice(service) {
+		if q.aboutHost && row.Bind || row.Alone && (q.aboutHost && !row.Dial || !q.aboutHost && (row.Dial || !row.Bind)) {
+			names = append(names, row.Identity)
+		}
+	}
+	return names
+}
+
+// askEach puts a question about each identity. It fails if all of them fail. One host is enough for it to pass, but a
+// client's success says nothing about the other clients.
+func (q *inquiry) askEach(service string, ask func(identity string) evidence.Answer) reply {
+	by := map[evidence.Truth]reply{}
+	for _, identity := range q.identities(service) {
+		a := ask(identity)
+		r := by[a.Truth]
+		r.Truth, r.Cited, r.about = a.Truth, append(r.Cited, a.Cited...), append(r.about, identity)
+		by[a.Truth] = r
+	}
+	passed, failed := by[evidence.Yes], by[evidence.No]
+	switch {
+	case passed.about == nil:
+		return failed
+	case failed.about == nil || q.aboutHost:
+		return passed
+	}
+	return reply{}
+}
+
+func ofIdentity(ask func(*evidence.State, string) evidence.Answer) func(*inquiry, string) reply {
+	return func(q *inquiry, service string) reply {
+		return q.askEach(service, func(identity string) evidence.Answer { return ask(q.state, identity) })
+	}
+}
+
+func ofPair(ask func(s *evidence.State, identity, service string) evidence.Answer) func(*inquiry, string) reply {
+	return func(q *inquiry, service string) reply {
+		return q.askEach(service, func(identity string) evidence.Answer { return ask(q.state, identity, service) })
+	}
+}
+
+func (q *inquiry) hasAnyHost(service string) reply {
+	if !q.aboutHost || len(q.identities(service)) > 0 {
+		return reply{}
+	}
+	return reply{q.state.HasBinder(service), q.names}
+}
+
+func (q *inquiry) hasAccess(service string) reply {
+	if q.aboutHost {
+		return ofPair((*evidence.State).CanBind)(q, service)
+	}
+	return ofPair((*evidence.State).CanDial)(q, service)
+}
+
+func (q *inquiry) areNamedRoutersOnline(string) (r reply) {
+	for _, router := range q.routers {
+		a := q.state.RouterOnline(router)
+		if a.Truth != evidence.No {
+			return reply{}
+		}
+		r.Truth, r.Cited = evidence.No, append(r.Cited, a.Cited...)
+	}
+	return r
+}
+
+// hasOnlineRouter leaves an identity without routers to the tests of its policies.
+func (q *inquiry) hasOnlineRouter(service string) reply {
+	if ofPair((*evidence.State).ShareRouter)(q, service).Truth == evidence.No {
+		return reply{}
+	}
+	if r := ofPair((*evidence.State).ShareOnlineRouter)(q, service); r.Truth != evidence.Unknown {
+		return r
+	}
+	if a := q.state.AnyRouterOnline(); a.Likely() == evidence.No && len(q.routers) == 0 {
+		return reply{a, q.names}
+	}
+	var online reply
+	for _, router := range q.routers {
+		if a := q.state.RouterOnline(router); a.Truth == evidence.Yes && len(q.routers) == 1 {
+			online = reply{a, q.names}
+		}
+	}
+	return online
+}
+
+func (q *inquiry) hasHostConfig(service string) reply {
+	_, a := q.state.HostConfig(service)
+	return reply{Answer: a}
+}
+
+func (q *inquiry) hasInstance(service string) reply {
+	if q.instance == nil {
+		return reply{}
+	}
+	a, others := q.state.HasInstance(service, *q.instance)
+	return reply{a, slices.DeleteFunc(others, func(id string) bool { return id == "" })}
+}
+
+// usesInstances fails if only one of the two sides uses instance IDs at all.
+func (q *inquiry) usesInstances(service string) reply {
+	if r := q.hasInstance(service); r.Truth == evidence.No && (*q.instance == "" || len(r.about) == 0) {
+		return r
+	}
+	return reply{}
+}
+
+func (q *inquiry) areLinked(string) reply {
+	ends := q.routers
+	if observers := q.c.Incident.Lead().Observers.OfKind(inventory.Router); len(ends) == 1 && len(observers) == 1 {
+		ends = append(observers.Names(), ends...)
+	}
+	if len(ends) != 2 {
+		return reply{}
+	}
+	return reply{q.state.Linked(ends[0], ends[1]), ends}
+}

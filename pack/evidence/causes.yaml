@@ -1,0 +1,151 @@
+# The causes that the output of the ziti CLI confirms or refutes; decide/link/settle.go has the test for each. A confirmed
+# cause replaces the text of its finding, unless it has no headline. The claim is quoted if the cause is ruled out.
+#
+# {names} are the identities at fault, {name} the first of them, and {roles} all of them as a policy's roles. {access} is
+# Dial or Bind, and {verb} dial or host. {host} is {name} if that hosts the service. {router} is an online router that they
+# used before. For an instance ID, {instance} is the one that clients dial, and {names} are those that are hosted.
+version: 1
+
+network:
+  faults:
+    - id: bind-policy-missing
+      claim: no identity may host {service}
+      # For these rules, every question is about the hosting identity.
+      symptoms: [dial-service-no-terminators, client-dial-no-terminators, dial-nobody-hosts, circuit-no-terminators,
+        dial-host-barred, dial-host-config-missing, host-cannot-offer-service, host-session-refused, host-bind-rejected,
+        host-lost-bind-access, client-bind-no-edge-router, go-host-lost-permission, router-tunneler-may-not-host,
+        tunnel-host-offer-failed]
+      headline: 'Service {service} has no terminators: no Bind policy allows an identity to host it'
+      summary: The policy advisor lists no identity with Bind access to {service}.
+      steps:
+        - repair: Create a Bind policy for the identity that should host {service}.
+          command: ziti edge create service-policy {service}-bind Bind --identity-roles @{host|the hosting identity} --service-roles @{service}
+          warning: verify the identity first, because it will receive the service's traffic.
+          risky: true
+          for: no-service-policy
+        - confirm: Confirm that the service has a terminator.
+          command: ziti edge list terminators 'service.name="{service}"'
+    - id: service-policy-missing
+      claim: no policy allows {names} to {verb} {service}
+      headline: No {access} policy allows {names} to {verb} {service}
+      summary: >-
+        The policy advisor shows no {access} access to {service} for {names}. The policy was deleted, or its roles no
+        longer match.
+      steps:
+        - repair: Unless the access was revoked on purpose, create a {access} policy.
+          command: ziti edge create service-policy {service}-{verb} {access} --identity-roles {roles} --service-roles @{service}
+          warning: this policy has no posture checks; add any that you require.
+          risky: true
+          for: no-service-policy
+        - confirm: 'Confirm that the policy advisor shows `{access}: Y`.'
+          command: ziti edge policy-advisor identities {name} {service} -q
+    - id: edge-router-policy-missing
+      claim: no edge router policy gives {names} a router
+      headline: No edge router policy gives {names} an edge router
+      summary: An identity without an edge router cannot dial or host any service.
+      steps:
+        - check: Choose an online router of {service|the service}.
+          command: ziti edge list service edge-routers {service|the service}
+          if: {unknown: router}
+        - repair: Create an edge router policy.
+          command: ziti edge create edge-router-policy {name}-routers --identity-roles {roles} --edge-router-roles @{router|the name of the router}
+          risky: true
+          for: no-router-policy
+        - confirm: Confirm that the policy advisor shows a common router.
+          command: ziti edge policy-advisor identities {name} {service|the service} -q
+    - id: service-router-policy-missing
+      claim: no service edge router policy gives {service} a router
+      headline: No service edge router policy gives {service} an edge router
+      summary: No identity can dial or host a service that has no edge router.
+      steps:
+        - repair: >-
+            Create a service edge router policy. This one allows every router, which is usual, because service policies
+            still control access.
+          command: ziti edge create service-edge-router-policy {service}-routers --service-roles @{service} --edge-router-roles '#all'
+          risky: true
+          for: no-router-policy
+        - confirm: Confirm that the policy advisor shows common routers.
+          command: ziti edge policy-advisor services {service} -q
+    - id: router-policies-disjoint
+      claim: the router policies give {names} no router for {service}
+      headline: The router policies give {names} no edge router in common with {service}
+      summary: >-
+        Edge router policies give routers to {names}, and service edge router policies give others to {service}. A dial
+        or a bind needs a router that is in both sets.
+      steps:
+        - check: Choose an online router of {name}.
+          command: ziti edge list identity edge-routers {name}
+          if: {unknown: router}
+        - repair: Allow {service} on that router.
+          command: ziti edge create service-edge-router-policy {service}-routers --service-roles @{service} --edge-router-roles @{router|the name of the router}
+          risky: true
+          for: no-router-policy
+          if: {unknown: router}
+        - repair: Allow {service} on {router}, which {name} used before.
+          command: ziti edge create service-edge-router-policy {service}-routers --service-roles @{service} --edge-router-roles @{router}
+          risky: true
+          for: no-router-policy
+          if: {known: router}
+        - confirm: Confirm that the policy advisor shows a common router.
+          command: ziti edge policy-advisor identities {name} {service} -q
+    - id: allowed-routers-offline
+      claim: the edge routers of {names|the identity} are offline
+      headline: All edge routers that {names|the identity} can use for {service|the service} are offline
+      summary: None of them is connected to the controller, so changing a policy will not help.
+      steps:
+        - check: Find the offline routers of {service|the service}.
+          command: ziti edge list service edge-routers {service|the service}
+        - repair: Start the router. If it was running, its log shows why it cannot reach the controller.
+          command: '@start ziti-router; @log-last ziti-router 50'
+          run-on: each of those routers
+    - id: host-config-missing
+      claim: '{service} has no host config'
+      headline: Service {service} has no host config, so no tunneler hosts it
+      summary: A tunneler hosts a service only if it has a `host.v1` or `host.v2` config. An SDK application needs none.
+      steps:
+        - check: Look for the host config that {service} had, and create one if it is gone.
+          command: ziti edge list configs 'limit none'
+        - repair: Attach it to the service.
+          command: ziti edge update service {service} --configs {configs|all configs of the service, separated by commas}
+          warning: this replaces the service's list of configs, so include its intercept config.
+        - confirm: Confirm that the service has a terminator.
+          command: ziti edge list terminators 'service.name="{service}"'
+    - id: instance-id-unused
+      claim: only one side of {service} uses instance IDs
+      headline: The clients and hosts of {service} disagree on whether to use instance IDs
+      summary: >-
+        Clients dial {instance|no instance ID}, and the terminators of {service} have {names|none}. Usually
+        `dialOptions.identity` in the intercept config does not match `listenOptions` in the host config.
+      steps:
+        - repair: Remove `dialOptions.identity` from the intercept config, or set `listenOptions.identity` to match it.
+          command: ziti edge list service configs {service} -j
+          warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+          if: {known: instance}
+        - repair: If the configs are right, start the host that should bind as {instance}.
+          if: {known: instance}
+        - repair: >-
+            Set `dialOptions.identity` in the intercept config, or remove `identity` and `bindUsingEdgeIdentity` from
+            `listenOptions`.
+          command: ziti edge list service configs {service} -j
+          warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+          if: {unknown: instance}
+    - id: instance-not-bound
+      claim: '{service} still has no host with the instance ID {instance}'
+      symptoms: [dial-instance-not-hosted, dial-no-terminator-for-instance] # the rules that capture instance-id
+      headline: The host of {service} with the instance ID {instance} is not connected
+      summary: '{service} has terminators only for {names}.'
+      steps:
+        - repair: Start the tunneler or application that binds as {instance}.
+        - repair: If no host has that ID, correct it in the client or in `dialOptions.identity` of the intercept config.
+        - confirm: Confirm that {instance} is listed.
+          command: ziti edge list terminators 'service.name="{service}"'
+    - id: terminator-missing
+      claim: '{service} still has no terminators'
+    - id: link-missing
+      claim: '{names} still have no link'
+
+recipes:
+  - id: recipe-give-output-back # added to the first step whose output would decide a cause
+    title: Give zlog the output of a check
+    steps:
+      - do: zlog can read the output, if you add it to the logs as a file.
