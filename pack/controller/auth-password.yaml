@@ -185,6 +185,10 @@ signatures:
         versions: <2.0
         impact: stop
         for: username
+      - repair: To enable the identity, you need a session token. Authenticate, and copy `token` from the response.
+        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
+        run-on: the controller's host
+        for: any
       - repair: >-
           If the identity should have access, enable it through the management API, because the CLI has no command for
           it.
@@ -193,9 +197,6 @@ signatures:
         warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
         risky: true
         for: any
-      - repair: If you need a session token for that request, authenticate and copy `token` from the response.
-        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        run-on: the controller's host
 
   - id: login-method-not-allowed
     title: Authentication method is not allowed by the auth policy

@@ -32,26 +32,26 @@ reasons:
       - check: Check that the process is listening on the expected address and port.
         command: '@show-ports'
         run-on: "{.peer|the peer's host}"
-        for: connect-fails
+        for: [connect-fails, not others-succeed]
       - repair: If the process is not running, start it.
         command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
         if: {only-for: [controller, router, cli]}
-        for: [connect-fails, stopped]
+        for: [connect-fails, stopped, not others-succeed]
       - repair: If the process is not running, start it.
         command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
         run-on: "{.peer|the peer's host}"
         warning: do not start a process that was stopped on purpose.
         if: {except-for: [controller, router, cli]}
-        for: [connect-fails, stopped]
+        for: [connect-fails, stopped, not others-succeed]
       - repair: >-
           If the target listens on a different address or port, correct the dialing process's configuration and
           restart that process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
-        for: connect-fails
+        for: [connect-fails, not others-succeed]
 
   - id: timed-out
     summary: connection timed out
