@@ -48,9 +48,13 @@ func (c *comparison) holds(got string) bool {
 	case "!~":
 		return !strings.Contains(got, c.want)
 	}
-	order := cmp.Compare(parseNumber(got), parseNumber(c.want))
-	if isVersion(got) && isVersion(c.want) {
+	var order int
+	switch {
+	case got == c.want: // as are the versions at all the starts of a crash loop
+	case isVersion(got) && isVersion(c.want):
 		order = rules.CompareVersions(got, c.want)
+	default:
+		order = cmp.Compare(parseNumber(got), parseNumber(c.want))
 	}
 	switch c.op {
 	case ">":

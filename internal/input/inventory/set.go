@@ -45,6 +45,16 @@ func (s Set) OfKind(kinds ...Kind) Set {
 	return out
 }
 
+// HasOnly reports whether all entities are of the given kinds.
+func (s Set) HasOnly(kinds ...Kind) bool {
+	for e := range s {
+		if !slices.Contains(kinds, e.Kind) {
+			return false
+		}
+	}
+	return true
+}
+
 // Without returns the entities that are not in other.
 func (s Set) Without(other Set) Set {
 	out := maps.Clone(s)

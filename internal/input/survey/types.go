@@ -1,7 +1,6 @@
 package survey
 
 import (
-	"regexp"
 	"strings"
 
 	"zlog/internal/data/event"
@@ -46,7 +45,7 @@ func (t *Types) Of(e *event.Event) uint32 {
 // message tends to have names, which would make every service a new type.
 func typeName(e *event.Event, template string) string {
 	const keyWords = 3
-	words := strings.Fields(values.ReplaceAllString(template, ""))
+	words := strings.Fields(withoutValues(template))
 	name := e.Func[strings.LastIndexByte(e.Func, '/')+1:] + " " + strings.Join(words[:min(len(words), keyWords)], " ")
 	if e.Level >= event.LevelWarning {
 		name += " " + strings.Join(words[max(0, len(words)-keyWords):], " ")
@@ -54,5 +53,40 @@ func typeName(e *event.Event, template string) string {
 	return name
 }
 
-// values matches what is in brackets or follows an equals sign.
-var values = regexp.MustCompile(`\[[^\]]*\]|\([^) ]*\)|=[^\s\[(]+`)
+// withoutValues removes what is in square brackets, a word in parentheses, and a word that follows an equals sign.
+func withoutValues(text string) string {
+	var out strings.Builder
+	for {
+		i := strings.IndexAny(text, "[(=")
+		if i < 0 {
+			return out.String() + text
+		}
+		out.WriteString(text[:i])
+		n := valueLength(text[i:])
+		if n == 0 {
+			out.WriteByte(text[i])
+		}
+		text = text[i+max(n, 1):]
+	}
+}
+
+// valueLength returns the length of the value at the start of text, with its delimiters, or 0 if there is none.
+func valueLength(text string) int {
+	switch text[0] {
+	case '[':
+		return strings.IndexByte(text, ']') + 1
+	case '(':
+		if end := strings.IndexAny(text, ") "); end > 0 && text[end] == ')' {
+			return end + 1
+		}
+		return 0
+	}
+	end := strings.IndexAny(text, " \t\n\f\r[(")
+	if end < 0 {
+		end = len(text)
+	}
+	if end == 1 {
+		return 0
+	}
+	return end
+}

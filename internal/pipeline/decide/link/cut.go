@@ -94,9 +94,13 @@ func (n *network) splitAtRelapses(all []*finding.Failure) (out []*finding.Failur
 	slices.SortFunc(respites, func(a, b respite) int { return a.from.Compare(b.from) })
 	for _, f := range all {
 		i := sort.Search(len(respites), func(i int) bool { return respites[i].from.After(f.Start) })
+		var attempts []time.Time
 		for ; i < len(respites) && respites[i].from.Before(f.Last) && !fromHistory(f); i++ {
-			if before, after := n.splitAt(f, respites[i]); after != nil {
-				out, f = append(out, before), after
+			if attempts == nil {
+				attempts = health.Attempts(f.Lines)
+			}
+			if before, after := n.splitAt(f, attempts, respites[i]); after != nil {
+				out, f, attempts = append(out, before), after, nil
 			}
 		}
 		out = append(out, f)
@@ -104,9 +108,8 @@ func (n *network) splitAtRelapses(all []*finding.Failure) (out []*finding.Failur
 	return out
 }
 
-// splitAt returns the parts of f before and after a respite, or nil if f did not pause during it.
-func (n *network) splitAt(f *finding.Failure, r respite) (before, after *finding.Failure) {
-	attempts := health.Attempts(f.Lines)
+// splitAt returns the parts of f before and after a respite, or nil if its attempts did not pause during it.
+func (n *network) splitAt(f *finding.Failure, attempts []time.Time, r respite) (before, after *finding.Failure) {
 	i := sort.Search(len(attempts), func(i int) bool { return attempts[i].Sub(r.from) > together })
 	if i == 0 || i == len(attempts) || r.until.Sub(attempts[i]) > event.Nearby {
 		return nil, nil

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
-	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -22,6 +21,9 @@ type group struct {
 	lastTurn    *group        // the last incident of its schedule; nil without a schedule
 	core        inventory.Set // the nodes and services that its earliest layers are about
 	reach       inventory.Set // core, and the nodes that the core depends on
+
+	number int        // among the groups of one call of merge
+	bonds  []strength // how strongly each of those explains it, by number
 }
 
 // newGroup returns the group of some failures, with its lead first. The lead is the first failure in precedence that
@@ -137,21 +139,25 @@ func groupFailures(all []*finding.Failure) []*group {
 // merge joins each group to the group that explains it best, and returns those that remain. It exhausts the stronger
 // bonds before it tries weaker ones, and starts again after any change, because a merged group can explain more.
 func merge(groups []*group) []*group {
+	for i, g := range groups {
+		g.number, g.bonds = i, nil
+	}
+	next := len(groups)
 	for threshold := byOrigin; threshold >= byFit; {
 		slices.SortStableFunc(groups, func(a, b *group) int { return precedence(a.Lead(), b.Lead()) })
 		before := len(groups)
 		for e := 1; e < len(groups); e++ {
 			best := -1
 			strongest := threshold - 1
-			var why table.Rule
 			for c, cause := range groups[:e] {
-				if s, rule := cause.explains(groups[e]); s > strongest {
-					best, strongest, why = c, s, rule
+				if s := cause.explainsCached(groups[e]); s > strongest {
+					best, strongest = c, s
 				}
 			}
 			if best >= 0 {
-				groups[e].Lead().JoinedBy = why
+				_, groups[e].Lead().JoinedBy = groups[best].explains(groups[e])
 				groups[best] = newGroup(slices.Concat(groups[best].Members, groups[e].Members)...)
+				groups[best].number, next = next, next+1
 				groups = slices.Delete(groups, e, e+1)
 				e--
 			}
@@ -163,6 +169,17 @@ func merge(groups []*group) []*group {
 		}
 	}
 	return groups
+}
+
+// explainsCached is explains for merge, which asks about most pairs many times.
+func (g *group) explainsCached(effects *group) strength {
+	for len(effects.bonds) <= g.number {
+		effects.bonds = append(effects.bonds, undecided)
+	}
+	if effects.bonds[g.number] == undecided {
+		effects.bonds[g.number], _ = g.explains(effects)
+	}
+	return effects.bonds[g.number]
 }
 
 // midpoint returns the time halfway between the first and the last failure of g.

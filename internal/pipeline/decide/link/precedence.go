@@ -75,7 +75,7 @@ func givesReasonForRejection(f *finding.Failure) bool {
 
 // seenOnlyByControllers reports whether every observer of f is a controller.
 func seenOnlyByControllers(f *finding.Failure) bool {
-	return len(f.Observers.OfKind(inventory.Controller)) == len(f.Observers)
+	return f.Observers.HasOnly(inventory.Controller)
 }
 
 // saysWhy reports whether f gives the reason for a symptom that the same node logged at the same time. f then leads,

@@ -74,7 +74,7 @@ func (g *group) resolvedAt() time.Time {
 // isRouterStop reports whether the fault is an orderly shutdown of routers that cut off no service.
 func (s suspectedStop) isRouterStop() bool {
 	return s.Fault != nil && s.Fault.ID == "stopped" && len(s.Services) == 0 &&
-		len(s.Fault.Place.OfKind(inventory.Router)) == len(s.Fault.Place)
+		s.Fault.Place.HasOnly(inventory.Router)
 }
 
 // areRetired reports whether there are routers, each of which shut down for good and was then deleted.
