@@ -112,7 +112,7 @@ func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
 			t.Errorf("%s:\n got %v\nwant %v", heading, got, want)
 		}
 	}
-	compare("docs/rules.md", "Facts", "(?m)^\\| `([a-z-]+)`¹? \\| ", slices.Concat(history.Facts, dial.Facts))
+	compare("docs/design/facts.md", "Facts", "(?m)^\\| `([a-z-]+)`¹? \\| ", slices.Concat(history.Facts, dial.Facts))
 	var effects []string
 	for _, s := range builtInPack(t).Signatures {
 		if s.Effect != "" {
