@@ -14,7 +14,7 @@ type Cause struct {
 	Cause       string   `yaml:"cause" json:"cause"`
 	Check       string   `yaml:"check" json:"check"`
 	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // confirms or refutes it
-	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that confirm it, but never refute it
+	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that only confirm it
 	After       []string `yaml:"after" json:"after,omitempty"`               // changes that make it the most likely
 	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
 	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the logs at hand confirm the cause

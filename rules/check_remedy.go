@@ -12,7 +12,8 @@ import (
 const maxRemedySteps = 100
 
 var purposes = []diagnosis.Purpose{
-	diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToInvestigate, diagnosis.ToRepair, diagnosis.ToConfirm, diagnosis.ToPrevent,
+	diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToInvestigate, diagnosis.ToRepair,
+	diagnosis.ToConfirm, diagnosis.ToPrevent,
 }
 
 // checkRecipes validates every recipe.
@@ -26,7 +27,8 @@ func (c *checker) checkRecipes() {
 			c.fail(r.pos, id, "recipe has no steps")
 		}
 		if r.Purpose != "" && !slices.Contains(purposes, r.Purpose) {
-			c.fail(r.pos, id, "invalid purpose %q; use restore, check, investigate, repair, confirm or prevent", r.Purpose)
+			c.fail(r.pos, id,
+				"invalid purpose %q; use restore, check, investigate, repair, confirm or prevent", r.Purpose)
 		}
 		c.checkRemedy(r.pos, id, "steps", r.Steps.Get())
 		c.checkRemedy(r.pos, id, "prepare", r.Prepare)

@@ -176,8 +176,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	if explainsError || !namesCause && !sig.Symptom {
 		first = len(steps)
 	}
-	if r != nil && !namesCause && !sig.Symptom && slices.ContainsFunc(steps, s.acts) { // they would only repeat the rule's
-		m.Steps = nil
+	if r != nil && !namesCause && !sig.Symptom && slices.ContainsFunc(steps, s.acts) {
+		m.Steps = nil // they would only repeat the rule's
 	}
 	m.Steps = slices.Concat(at.fillFromLine(steps[:first], value), m.Steps, at.fillFromLine(steps[first:], value))
 	if sig.Bug != nil {

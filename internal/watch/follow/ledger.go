@@ -99,7 +99,8 @@ func (l *Ledger) Observe(
 		x, why := a.owner[d], resolution(d)
 		if x == nil || !x.Open {
 			lead := leadOf(d, ds) // its direct cause may still be provisional, and a symptom that is over is no news
-			isExplained := slices.Contains(due, causeOf(d, ds)) || lead != d && (why != "" || slices.Contains(due, lead))
+			isExplained := slices.Contains(due, causeOf(d, ds)) ||
+				lead != d && (why != "" || slices.Contains(due, lead))
 			if x = l.reopen(x, d, isExplained, why != ""); x != nil {
 				events = append(events, x.event(Open, "", d))
 			}

@@ -197,7 +197,8 @@ func (a *stepAdapter) targetInstallation(command, machine string, about []string
 		return a.installations[meant[0].Name], meant[0].Version
 	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
 		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
-	case machine == "" && len(a.nodes) == 1 && a.nodes[0].Installation == "windows" && strings.HasPrefix(command, "ziti "):
+	case machine == "" && len(a.nodes) == 1 && a.nodes[0].Installation == "windows" &&
+		strings.HasPrefix(command, "ziti "):
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	}
 	return rules.DetectedInstallation{}, ""

@@ -75,12 +75,14 @@ func standardSteps(d *diagnosis.Diagnosis, c *finding.Linked, id string) []diagn
 	case len(services) > 0:
 		values["services"] = listNames(services)
 	}
-	return c.Scope.Rules.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, rules.LineContext{})
+	value := func(name string) string { return values[name] }
+	return c.Scope.Rules.Steps(recipe.Steps.Get(), value, rules.LineContext{})
 }
 
 // consequencesOf returns the descriptions of the findings that follow from c, if c leads an incident. all describes
 // found.
-func consequencesOf(c *finding.Linked, found []*finding.Linked, all []diagnosis.Diagnosis) (out []*diagnosis.Diagnosis) {
+func consequencesOf(c *finding.Linked, found []*finding.Linked, all []diagnosis.Diagnosis) []*diagnosis.Diagnosis {
+	var out []*diagnosis.Diagnosis
 	for i := 0; c.Origin == nil && i < len(found); i++ {
 		if follows(found[i], c, len(found)) && found[i].IsProblem() {
 			out = append(out, &all[i])

@@ -138,7 +138,8 @@ func (q question) dialsLoopback() bool {
 // connections is down at times, whatever else it accepts from the same host.
 func (q question) isServerUp() bool {
 	fromAny, fromOther := q.serverAccepted()
-	return fromOther || q.Incident != nil && q.Incident.Lead().Class != rules.Refused && (q.Incident.Lead().Own || fromAny)
+	return fromOther || q.Incident != nil && q.Incident.Lead().Class != rules.Refused &&
+		(q.Incident.Lead().Own || fromAny)
 }
 
 // doOtherHostsSucceed reports whether the backend server accepted the connections of a host without failures.

@@ -54,14 +54,15 @@ func recoveredSubjects(c *finding.Linked, taken map[*event.Match]bool) []Subject
 	return []Subject{memberSubject(c, textutil.And(slices.Compact(names)), lines, taken)}
 }
 
-// linesDuring returns the facts that report some troubles of c, and the warnings and errors during them. It includes the
-// facts of the rules that c includes, such as the crash behind a loss of quorum.
+// linesDuring returns the facts that report some troubles of c, and the warnings and errors during them. It includes
+// the facts of the rules that c includes, such as the crash behind a loss of quorum.
 func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match {
 	s := c.Scope
 	lines := generic.Filter(s.Matches, func(m *event.Match) bool { return isFailureLine(s, m) })
 	for _, id := range c.Rule.Includes {
 		if included := s.Rules.Diagnosis(id); included != nil {
-			lines = append(lines, generic.Filter(s.Facts, func(fact *event.Match) bool { return sees(included, fact) })...)
+			isSeen := func(fact *event.Match) bool { return sees(included, fact) }
+			lines = append(lines, generic.Filter(s.Facts, isSeen)...)
 		}
 	}
 	lines = generic.Filter(lines, func(m *event.Match) bool {

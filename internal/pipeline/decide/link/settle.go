@@ -32,14 +32,16 @@ func Settle(found []*finding.Linked, state *evidence.State) []*finding.Linked {
 			}
 		}
 	}
+	isTold := func(o *evidence.Outcome) bool {
+		return o.Cited[0].Kind == evidence.KindAdvice &&
+			generic.Every(o.Mentions, func(s string) bool { return told[s] })
+	}
 	return slices.DeleteFunc(slices.Clone(found), func(c *finding.Linked) bool {
-		return c.Kind == finding.Check && len(c.Explains) == 0 && generic.Every(c.Outcomes(), func(o *evidence.Outcome) bool {
-			return o.Cited[0].Kind == evidence.KindAdvice && generic.Every(o.Mentions, func(s string) bool { return told[s] })
-		})
+		return c.Kind == finding.Check && len(c.Explains) == 0 && generic.Every(c.Outcomes(), isTold)
 	})
 }
 
-// A listTest asks the output whether one thing is in order. If not, the shared cause is confirmed, and fault has its text.
+// A listTest asks the output whether one thing is in order. If not, its cause is confirmed, and fault has the text.
 type listTest struct {
 	cause rules.SharedCause
 	fault string
@@ -86,25 +88,32 @@ type inquiry struct {
 	blamed    []string // the identities of the confirmed causes, as the output names them
 }
 
-// hostsFault lists under symptoms the rules whose cause is on the hosting side, whoever logs them.
-const hostsFault = "bind-policy-missing"
+// The faults whose symptoms say what a rule is about.
+const (
+	hostsFault    = "bind-policy-missing" // the hosting side, whoever logs it
+	instanceFault = "instance-not-bound"  // an instance ID
+)
+
+func isSymptomOfFault(c *finding.Linked, fault string) bool {
+	text := c.Scope.Rules.FaultText(fault)
+	return text != nil && slices.Contains(text.Symptoms, c.ID)
+}
 
 func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
 	lead := c.Incident.Lead()
 	services := inventory.Union(lead.Targets.OfKind(inventory.Service), c.Incident.Services)
 	hosts := services.WithProviders().OfKind(inventory.Tunneler)
 	observers := lead.Observers.OfKind(inventory.Tunneler)
-	q := &inquiry{c: c, state: state, services: services.Names(), routers: lead.Targets.OfKind(inventory.Router).Names()}
+	q := &inquiry{c: c, state: state, services: services.Names()}
+	q.routers = lead.Targets.OfKind(inventory.Router).Names()
 	if advised := state.AdvisedServices(); len(q.services) == 0 && len(advised) == 1 {
 		q.services = advised
 	}
-	text := c.Scope.Rules.FaultText(hostsFault)
-	q.aboutHost = text != nil && slices.Contains(text.Symptoms, c.ID) ||
-		len(observers) > 0 && len(observers.Without(hosts)) == 0
+	q.aboutHost = isSymptomOfFault(c, hostsFault) || len(observers) > 0 && len(observers.Without(hosts)) == 0
 	if q.names = inventory.Union(observers, c.Incident.Dialers).Names(); q.aboutHost {
 		q.names = hosts.Names()
 	}
-	if unbound := c.Scope.Rules.FaultText("instance-not-bound"); unbound != nil && slices.Contains(unbound.Symptoms, c.ID) {
+	if isSymptomOfFault(c, instanceFault) {
 		q.instance = new(q.value("instance-id"))
 	}
 	if from, to := q.value("from"), q.value("to"); from != "" && to != "" {
@@ -157,8 +166,8 @@ func (q *inquiry) run(t listTest) (result *finding.Settlement) {
 		if r.Likely() == evidence.Unknown || r.Likely() == evidence.Yes && result != nil {
 			continue
 		}
-		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Likely() == evidence.No, Fault: t.fault, Cited: r.Cited,
-			Values: q.values(service, r.about)}
+		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Likely() == evidence.No, Fault: t.fault,
+			Cited: r.Cited, Values: q.values(service, r.about)}
 		if result.Confirmed {
 			q.blamed = append(q.blamed, r.about...)
 			break
@@ -203,7 +212,8 @@ func (q *inquiry) identities(service string) (names []string) {
 		return names
 	}
 	for _, row := range q.state.Advice(service) {
-		if q.aboutHost && row.Bind || row.Alone && (q.aboutHost && !row.Dial || !q.aboutHost && (row.Dial || !row.Bind)) {
+		fitsRole := q.aboutHost && !row.Dial || !q.aboutHost && (row.Dial || !row.Bind)
+		if q.aboutHost && row.Bind || row.Alone && fitsRole {
 			names = append(names, row.Identity)
 		}
 	}

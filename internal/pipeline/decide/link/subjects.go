@@ -106,10 +106,13 @@ func isServiceFailure(s *finding.Scope, m *event.Match) bool {
 // RepeatsFault reports whether two subjects of a cluster have the same fault in the same place at the same time. They
 // were then divided by mistake, as when only some services were dialed between a fault and its relapse.
 func (r Result) RepeatsFault() bool {
-	leads := generic.Filter(r.Found, func(c *finding.Linked) bool { return c.Incident != nil && c.Incident.Fault != nil })
+	leads := generic.Filter(r.Found, func(c *finding.Linked) bool {
+		return c.Incident != nil && c.Incident.Fault != nil
+	})
 	return slices.ContainsFunc(leads, func(a *finding.Linked) bool {
 		return slices.ContainsFunc(leads, func(b *finding.Linked) bool {
-			return a.Scope != b.Scope && a.Scope.Whole() == b.Scope.Whole() && a.Incident.Fault.Equal(b.Incident.Fault) &&
+			return a.Scope != b.Scope && a.Scope.Whole() == b.Scope.Whole() &&
+				a.Incident.Fault.Equal(b.Incident.Fault) &&
 				len(a.Incident.Fault.Place) > 0 && a.Incident.Overlaps(b.Incident.From.Time, b.Incident.Last.Time)
 		})
 	})
