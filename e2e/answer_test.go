@@ -17,7 +17,7 @@ import (
 const (
 	terminalWidth      = 80
 	maxLinesPerFinding = 32
-	linesForSteps      = 12 // of those; steps that need more are not cut
+	linesForSteps      = 7 // of those; steps that need more are not cut
 )
 
 func TestAnswer_EveryFixture(t *testing.T) {

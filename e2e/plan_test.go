@@ -83,7 +83,7 @@ func TestPlan_OfflineRouterDoesNotExplainRejectedTokens(t *testing.T) {
 	}
 	r := diagnoseFiles(t, logs)
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "idp-token-audience-wrong" })
-	if i < 0 || r.Diagnoses[i].Role != diagnosis.RootCause || len(summary.Findings(r)) != 2 {
+	if i < 0 || r.Diagnoses[i].ExplainedBy != "" || len(summary.Findings(r)) != 2 {
 		t.Error(describeDecision(r))
 	}
 }

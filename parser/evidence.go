@@ -138,7 +138,14 @@ var sessionReaders = sync.Pool{New: func() any { return bufio.NewReaderSize(nil,
 // cutCLIOutput hands over the output of the ziti CLI in a short log, and returns the log without it. It reports whether
 // there is any, and does not advance r.
 func (sr *sourceReader) cutCLIOutput(name string, r *bufio.Reader) ([]byte, bool) {
-	log, err := r.Peek(maxSessionBytes)
+	var log []byte
+	var err error
+	for err == nil && len(log) < maxSessionBytes { // one read at a time, because a pipe may stay open
+		log, err = r.Peek(min(r.Buffered()+1, maxSessionBytes))
+		if sr.opt.Progress != nil {
+			sr.opt.Progress(sr.raw.n)
+		}
+	}
 	if !errors.Is(err, io.EOF) {
 		return nil, false
 	}

@@ -140,9 +140,9 @@ network:
         - confirm: Confirm that {instance} is listed.
           command: ziti edge list terminators 'service.name="{service}"'
     - id: terminator-missing
-      claim: '{service} still has no terminators'
+      claim: '{service|the service} still has no terminators'
     - id: link-missing
-      claim: '{names} still have no link'
+      claim: 'there is still no link between {routers|the routers}'
 
 recipes:
   - id: recipe-give-output-back # added to the first step whose output would decide a cause

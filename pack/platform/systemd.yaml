@@ -216,6 +216,7 @@ signatures:
           Compare `anon-rss` in the message with the host's memory. A process that used most of it, and far more than
           usual, is leaking and needs an upgrade.
         command: free -m
+        run-on: the affected host
         for: [killed-process, not own-limit]
       - prevent: Otherwise, add memory to the host, or move other workloads elsewhere.
         for: [killed-process, not own-limit]

@@ -218,6 +218,7 @@ reasons:
       - repair: If the leader's disk is slow, transfer leadership to another voter, and then repair or replace the storage.
         command: '@cluster transfer-leadership'
         run-on: the leader
+        warning: writes fail for a few seconds, until the new leader takes over.
       - repair: If the disk keeps up, find the client that sends the most requests in the controller's log, and stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
 

@@ -46,6 +46,7 @@ verbs:
   - {verb: "ziti edge list cas", max: 1, flags: [-j]}
   - {verb: "ziti edge list config-types", max: 1, flags: [-j]}
   - {verb: "ziti edge list configs", max: 1, flags: [-j]}
+  - {verb: "ziti edge list service configs", min: 1, max: 2, flags: [-j]}
   - {verb: "ziti edge list edge-router-policies", max: 1, flags: [-j]}
   - {verb: "ziti edge list edge-routers", max: 1, flags: [-j]}
   - {verb: "ziti edge list ext-jwt-signers", max: 1, flags: [-j]}
