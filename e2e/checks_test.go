@@ -17,6 +17,7 @@ var suggestedChecks = []struct {
 	name string
 	logs []string // the arguments, if the logs are not in the same directory
 
+	typed         string // the identity that the user fills in, because the logs do not name it
 	headline, fix string
 }{
 	{
@@ -36,7 +37,7 @@ var suggestedChecks = []struct {
 		headline: "no Bind policy allows an identity to host it", fix: "create service-policy billing-api-bind Bind",
 	},
 	{
-		name:     "router-policy-narrowed",
+		name: "router-policy-narrowed", typed: "ci-runner",
 		headline: "The router policies give ci-runner no edge router in common with gitlab",
 		fix:      "--service-roles @gitlab --edge-router-roles @er-ams",
 	},
@@ -61,7 +62,8 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 			before := diagnoseJSON(t, "", logs...).Diagnoses[0]
 			prompt, _, _ := strings.Cut(readText(t, output), "\n")
 			_, command, _ := strings.Cut(prompt, "$ ")
-			if i := stepWith(before.Remediation, "zlog can read the output"); i < 0 || before.Remediation[i].Command != command {
+			i := stepWith(before.Remediation, "zlog can read the output")
+			if i < 0 || strings.Replace(before.Remediation[i].Command, "<dial-client>", c.typed, 1) != command {
 				t.Fatalf("the answer does not ask for the output of %q: %+v", command, before.Remediation)
 			}
 

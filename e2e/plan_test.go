@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/rules"
 )
 
 func purposes(steps []diagnosis.Step) (all []diagnosis.Purpose) {
@@ -85,5 +86,43 @@ func TestPlan_OfflineRouterDoesNotExplainRejectedTokens(t *testing.T) {
 	i := slices.IndexFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "idp-token-audience-wrong" })
 	if i < 0 || r.Diagnoses[i].ExplainedBy != "" || len(summary.Findings(r)) != 2 {
 		t.Error(describeDecision(r))
+	}
+}
+
+func TestPlan_FileNameIsNoIdentity(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for log, name := range map[string]string{"ci-runner": "export-0313", "er-ams": "router"} {
+		_, data := readLog(t, filepath.Join("testdata", "checks", "router-policy-narrowed", log+".log.gz"))
+		putFile(t, filepath.Join(dir, name+".log"), string(data))
+	}
+	steps := diagnoseJSON(t, "", dir).Diagnoses[0].Remediation
+	if stepWith(steps, "create edge-router-policy") < 0 || stepWith(steps, "export-0313") >= 0 {
+		t.Errorf("%+v", steps)
+	}
+}
+
+// "rules check" looks for unmarked risks only in steps with a purpose.
+func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	check := func(id string, steps []rules.RemediationStep) {
+		for _, st := range steps {
+			if st.Purpose == "" && (st.Recipe == "" || st.Do != "" || pack.Recipe(st.Recipe).Purpose == "") {
+				t.Errorf("%s: %q has no purpose", id, st.Do+st.Recipe)
+			}
+		}
+	}
+	for _, d := range pack.Diagnoses {
+		check(d.ID, d.Remedy.Get())
+	}
+	for _, s := range pack.Signatures {
+		check(s.ID, s.Steps.Get())
+	}
+	for _, r := range pack.Reasons() {
+		check(r.ID, r.Steps.Get())
+	}
+	for _, f := range pack.FaultTexts() {
+		check(f.ID, f.Steps.Get())
 	}
 }

@@ -53,12 +53,17 @@ func inferredValues(c *finding.Linked) rules.ValueFunc {
 // startupLines is how many of a tunneler's first lines are searched for the name of its identity.
 const startupLines = 200
 
-// failingIdentities returns the tunnelers that log the lead of an incident, those that dial first. A node may be named
-// after its file, so the name counts only if its log has it too.
+// failingIdentities returns the identities that log the lead of an incident, those that dial first.
 func failingIdentities(c *finding.Linked) []string {
-	observers := c.Incident.Lead().Observers.OfKind(inventory.Tunneler)
+	observers := c.Incident.Lead().Observers
 	hosts := observers.Without(c.Incident.Dialers)
-	return generic.Filter(append(observers.Without(hosts).Names(), hosts.Names()...), func(name string) bool {
+	return append(provenIdentities(c, observers.Without(hosts)), provenIdentities(c, hosts)...)
+}
+
+// provenIdentities returns the names of the tunnelers in a set that are also those of their identities. A node may be
+// named after its file, so its name counts only if its log has it too.
+func provenIdentities(c *finding.Linked, nodes inventory.Set) []string {
+	return generic.Filter(nodes.OfKind(inventory.Tunneler).Names(), func(name string) bool {
 		return slices.ContainsFunc(c.Scope.History.Texts(name, startupLines), func(text string) bool {
 			return strings.Contains(text, "["+name+"]") || strings.Contains(text, "/"+name+".json")
 		})

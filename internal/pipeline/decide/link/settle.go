@@ -161,7 +161,11 @@ func (q *inquiry) settle() (all []finding.Settlement) {
 // run returns the result of a test for the first service that fails it, or else for the first that passes, or nil. The
 // services of an incident fail for one reason, so the user need not ask about them all.
 func (q *inquiry) run(t listTest) (result *finding.Settlement) {
-	for _, service := range append(slices.Clone(q.services), "")[:max(len(q.services), 1)] {
+	services := q.services
+	if len(services) == 0 {
+		services = []string{""} // some tests need only the identity
+	}
+	for _, service := range services {
 		r := t.ask(q, service)
 		if r.Likely() == evidence.Unknown || r.Likely() == evidence.Yes && result != nil {
 			continue
@@ -288,13 +292,10 @@ func (q *inquiry) hasOnlineRouter(service string) reply {
 	if a := q.state.AnyRouterOnline(); a.Likely() == evidence.No && len(q.routers) == 0 {
 		return reply{a, q.names}
 	}
-	var online reply
-	for _, router := range q.routers {
-		if a := q.state.RouterOnline(router); a.Truth == evidence.Yes && len(q.routers) == 1 {
-			online = reply{a, q.names}
-		}
+	if len(q.routers) == 1 && q.state.RouterOnline(q.routers[0]).Truth == evidence.Yes {
+		return reply{q.state.RouterOnline(q.routers[0]), q.names}
 	}
-	return online
+	return reply{}
 }
 
 func (q *inquiry) hasHostConfig(service string) reply {
