@@ -198,3 +198,25 @@ func TestCluster_MigrationWithoutDatabase(t *testing.T) {
 		}
 	}
 }
+
+// ctrl1 founded the cluster, but was a follower when ctrl2 added and removed ctrl6, so its log shows neither change.
+func TestCluster_MemberThatAnotherLeaderRemovedIsNoSecondCluster(t *testing.T) {
+	t.Parallel()
+	const address = "tls:ctrl6.example:6262"
+	change := func(clock, command, address string) string {
+		return goLine(clock, "info", "updating configuration", "command", command, "server-id", "ctrl6", "server-addr", address)
+	}
+	logs := dialLogs{
+		"ctrl1.log": goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl1") +
+			goLine("07:00:05", "info", "election won", "tally", "1", "term", "2"),
+		"ctrl2.log": goLine("07:00:00", "info", "starting ziti-controller", "nodeId", "ctrl2") +
+			change("08:00:00", "AddVoter", address) + change("08:05:00", "RemoveServer", ""),
+	}
+	for second := 1200; second < 1800; second += 10 {
+		logs["ctrl1.log"] += goLine(secondsAfterEight(second), "warning",
+			"rejecting pre-vote request since node is not in configuration", "from", address)
+	}
+	if r := diagnoseFiles(t, logs); slices.Contains(findingIDs(r), twoBootstraps) {
+		t.Error(describeDecision(r))
+	}
+}
