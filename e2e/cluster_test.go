@@ -32,6 +32,8 @@ var raftCases = map[string]string{
 	"stop-during-partition":   "quorum-loss over",
 	"partition-and-slow-disk": "network-partition ongoing",
 	"leader-paused":           "quorum-loss over",
+	"follower-paused":         "quorum-loss over",
+	"killed-then-removed":     "member-down over",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",
 

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 )
@@ -36,7 +38,8 @@ func (r *roster) findPauses(mb *member) (all []*failure) {
 		var first *failure
 		for _, by := range r.members {
 			f, found := covering(mb.failures[by], m.At.Add(-minPause/2))
-			if found && f.isSilence() && r.isMissedBy(mb, f, from) && (first == nil || f.from.Before(first.from)) {
+			if found && f.isSilence() && (first == nil || f.from.Before(first.from)) &&
+				(r.isMissedBy(mb, f, from) || r.awaitsElection(mb, event.Later(from, f.from), m.At)) {
 				first = f
 			}
 		}
@@ -59,4 +62,17 @@ func (r *roster) isMissedBy(mb *member, f *failure, silentSince time.Time) bool 
 	}
 	leader := r.leaders[i].leader
 	return leader == mb || leader == f.by || leader.ownPeriods().At(at).State.IsDown()
+}
+
+// awaitsElection reports whether mb is a voter, and the logs of all members show no leader between two times. A voter
+// that ran would then have started an election.
+func (r *roster) awaitsElection(mb *member, from, until time.Time) bool {
+	i := latest(r.leaders, until.Add(-event.Simultaneous))
+	if i < 0 || r.leaders[i].leader != nil || until.Sub(event.Later(from, r.leaders[i].At)) < minPause {
+		return false
+	}
+	config := r.configurationAt(from)
+	place := config.seatOf(mb)
+	return place != nil && place.suffrage == diagnosis.Voter &&
+		generic.Every(r.members, func(o *member) bool { return o.node != nil || config.seatOf(o) == nil })
 }

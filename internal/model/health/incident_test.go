@@ -26,6 +26,11 @@ func TestIncident_Outcome(t *testing.T) {
 	soon := last.Add(10 * time.Second)
 	fastLoop := loop
 	fastLoop.Lines = failing(7, 30*time.Second).Lines
+	twoNodes := loop
+	twoNodes.Lines = failing(4, 10*time.Minute).Lines
+	for _, m := range twoNodes.Lines[6:] {
+		m.Node = "ctrl2"
+	}
 	endlessLoop := fastLoop
 	endlessLoop.StillDown = true
 	for _, tc := range []struct {
@@ -52,6 +57,7 @@ func TestIncident_Outcome(t *testing.T) {
 		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsRecovery: true}, 12, false},
 		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
 		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
+		{"crashes of two nodes are no loop", Incident{Symptoms: []Symptom{twoNodes}}, 20, true},
 		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{endlessLoop}}, 0, false},
 		{"a fast crash loop stopped", Incident{Symptoms: []Symptom{fastLoop}}, 2, true},
 		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},

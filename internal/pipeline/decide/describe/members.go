@@ -204,6 +204,8 @@ func describeMargin(s *cluster.Snapshot, past bool, cutOff ...*cluster.Status) s
 	switch {
 	case missing == 0:
 		return "Non-voters do not count toward quorum."
+	case spare < 0 && s.Listed: // the leader is about to step down
+		return count + "."
 	case spare < 0 || past && !s.Listed:
 		return "The other members kept a leader."
 	case !s.Listed:
