@@ -22,15 +22,12 @@ func TestIncident_Outcome(t *testing.T) {
 	fast, slow := failing(40, 15*time.Second), failing(4, 10*time.Minute)
 	dials, awaiting, loop := failing(40, time.Minute), fast, slow
 	dials.OnDemand, awaiting.StillDown = true, true
-	loop.Own, loop.Status, loop.Until = true, diagnosis.Resolved, loop.Last
+	loop.Own, loop.Crashes, loop.Status, loop.Until = true, 4, diagnosis.Resolved, loop.Last
 	soon := last.Add(10 * time.Second)
 	fastLoop := loop
 	fastLoop.Lines = failing(7, 30*time.Second).Lines
-	twoNodes := loop
-	twoNodes.Lines = failing(4, 10*time.Minute).Lines
-	for _, m := range twoNodes.Lines[6:] {
-		m.Node = "ctrl2"
-	}
+	twoCrashes := loop
+	twoCrashes.Crashes = 2
 	endlessLoop := fastLoop
 	endlessLoop.StillDown = true
 	for _, tc := range []struct {
@@ -57,7 +54,7 @@ func TestIncident_Outcome(t *testing.T) {
 		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsRecovery: true}, 12, false},
 		{"a dial succeeded", Incident{Symptoms: []Symptom{dials}, Recovered: soon}, 1, true},
 		{"a crash loop between turns", Incident{Symptoms: []Symptom{loop}}, 20, false},
-		{"crashes of two nodes are no loop", Incident{Symptoms: []Symptom{twoNodes}}, 20, true},
+		{"many lines about two crashes", Incident{Symptoms: []Symptom{twoCrashes}}, 20, true},
 		{"a fast crash loop at the end of the log", Incident{Symptoms: []Symptom{endlessLoop}}, 0, false},
 		{"a fast crash loop stopped", Incident{Symptoms: []Symptom{fastLoop}}, 2, true},
 		{"a crash loop missed three turns", Incident{Symptoms: []Symptom{loop}}, 30, true},
@@ -109,8 +106,8 @@ func TestIncident_OutcomeAndEnd(t *testing.T) {
 		{"the cause ended, but no dial followed", outcome(Incident{Cause: steady, AwaitsRecovery: true}, 9, open), "unknown"},
 		{"requests stop, but no dial followed", outcome(Incident{AwaitsRecovery: true}, 60, requests), "unknown"},
 		{"a dial would not be logged", outcome(plain, 60, requests), "over 0"},
-		{"two crashes are no loop", outcome(plain, 1, over(Symptom{Own: true, Lines: linesAt(-9, 0)}, 0)), "over 0"},
-		{"nor is one burst", outcome(plain, 0, over(Symptom{Own: true, Lines: linesAt(-1, -.5, 0)}, 0)), "over 0"},
+		{"two crashes are no loop", outcome(plain, 1, over(Symptom{Own: true, Crashes: 2, Lines: linesAt(-9, 0)}, 0)), "over 0"},
+		{"nor is one burst", outcome(plain, 0, over(Symptom{Own: true, Crashes: 3, Lines: linesAt(-1, -.5, 0)}, 0)), "over 0"},
 		{"nor are a peer's failures", outcome(plain, 1, over(Symptom{Lines: linesAt(-9, -5, 0)}, 0)), "over 0"},
 	})
 }

@@ -14,9 +14,9 @@ import (
 // precedence orders failures by how likely each is to be the cause of the others, the most likely first. The first
 // difference in the keys below decides, and then the time.
 func precedence(a, b *finding.Failure) int {
-	key := func(f *finding.Failure) []int {
+	key := func(f *finding.Failure) [7]int {
 		c := f.Of
-		return []int{
+		return [...]int{
 			layerRank(f),
 			generic.Btoi(c.Unconfirmed && c.Symptom),
 			generic.Btoi(!f.Own), // a node's error about itself
@@ -26,7 +26,10 @@ func precedence(a, b *finding.Failure) int {
 			generic.Btoi(!namesTargetAndError(f)),
 		}
 	}
-	return cmp.Or(slices.Compare(key(a), key(b)), event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
+	if first, second := key(a), key(b); first != second {
+		return slices.Compare(first[:], second[:])
+	}
+	return cmp.Or(event.ByTime(a.Lines[0], b.Lines[0]), cmp.Compare(a.Of.ID, b.Of.ID))
 }
 
 // breadth ranks a failure by how much evidence it combines. A diagnosis rule ranks highest, because it has combined
