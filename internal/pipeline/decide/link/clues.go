@@ -221,7 +221,7 @@ func (s search) isAccountedFor(line *event.Match) bool {
 	return slices.ContainsFunc(s.g.Members, func(f *finding.Failure) bool {
 		return slices.ContainsFunc(f.Lines, func(m *event.Match) bool {
 			sameSignature := func(o *event.Match) bool { return o.Signature == m.Signature }
-			return m.Position() == line.Position() || slices.ContainsFunc(matches, sameSignature)
+			return m.Line == line.Line && m.Source == line.Source || slices.ContainsFunc(matches, sameSignature)
 		})
 	})
 }

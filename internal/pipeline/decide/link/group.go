@@ -18,6 +18,8 @@ import (
 type group struct {
 	finding.Incident
 	start, last time.Time
+	onsets      []time.Time   // of its failures, in order; failed dials count only as its lead, since any cause fails them
+	firstEnd    time.Time     // what end returned when the group was formed, for the bonds of every pair
 	lastTurn    *group        // the last incident of its schedule; nil without a schedule
 	core        inventory.Set // the nodes and services that its earliest layers are about
 	reach       inventory.Set // core, and the nodes that the core depends on
@@ -54,12 +56,16 @@ func newGroup(members ...*finding.Failure) *group {
 		g.last = event.Later(g.last, f.Last)
 	}
 	for _, f := range g.Members {
+		if f.Layer != rules.DialLayer || f == lead {
+			g.onsets = append(g.onsets, f.Start)
+		}
 		if f.Layer.Depth() <= max(lead.Layer.Depth(), rules.TrustLayer.Depth()) {
 			maps.Copy(g.core, f.Targets)
 			maps.Copy(g.core, involvedObservers(f))
 		}
 	}
-	g.reach = g.core.WithProviders()
+	slices.SortFunc(g.onsets, time.Time.Compare)
+	g.reach, g.firstEnd = g.core.WithProviders(), g.end()
 	return g
 }
 
