@@ -480,8 +480,8 @@ diagnoses:
     causes:
       - {id: allowed-port-ranges, if: {text: [allowedPortRanges, allowed port ranges]}}
     remedy:
-      - check: Find the host config of {dial.service|the service}. Add `-j` to see its allow lists.
-        command: ziti edge list configs 'limit none'
+      - check: Check the allow lists in the host config of {dial.service|the service}.
+        command: ziti edge list service configs {dial.service|the service name} -j
       - repair: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
           config instead.

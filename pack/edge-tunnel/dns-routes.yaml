@@ -45,8 +45,8 @@ signatures:
         run-on: the affected host
         if: {platform: linux}
         for: device-not-opened or other-error
-      - prevent: If the module had to be loaded, have it loaded at every boot.
-        command: echo tun | sudo tee /etc/modules-load.d/tun.conf
+      - repair: Start the tunneler, unless systemd has already restarted it.
+        command: '@start ziti-edge-tunnel'
         run-on: the affected host
         if: {platform: linux}
         for: device-not-opened
@@ -54,6 +54,11 @@ signatures:
           In a container, pass the device in: `--device /dev/net/tun` in Docker, or a `hostPath` volume in Kubernetes.
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+        for: device-not-opened
+      - prevent: If the module had to be loaded, have it loaded at every boot.
+        command: echo tun | sudo tee /etc/modules-load.d/tun.conf
+        run-on: the affected host
+        if: {platform: linux}
         for: device-not-opened
       - repair: >-
           Outside a container, run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.

@@ -196,7 +196,7 @@ signatures:
           firewall rules on their paths to it.
         command: getent hosts {.address}
         run-on: the affected host
-        for: not server-down or local-error
+        for: not server-down or local-error or no-local-port
       - repair: >-
           If the server has a different address or port, correct the host config, which all hosting tunnelers share.
         command: ziti edge list service configs {service} -j

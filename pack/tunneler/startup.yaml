@@ -201,7 +201,7 @@ signatures:
         command: sudo modprobe iptable_mangle
         run-on: the host itself
         for: no-mangle-table
-      - repair: Start the tunneler.
+      - repair: Start the router, or run `ziti tunnel` again if that is the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         for: any
