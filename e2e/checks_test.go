@@ -43,6 +43,7 @@ var suggestedChecks = []struct {
 	},
 	{name: "host-killed", headline: "Service orders-db has no terminators", fix: "systemctl start ziti-edge-tunnel"},
 	{name: "host-config-missing", headline: "orders-db has no host config", fix: "update service orders-db --configs"},
+	{name: "port-not-allowed", headline: "its host config does not allow: 8080", fix: "Add 8080 to `allowedPortRanges`"},
 	{name: "dial-identity-unmatched", headline: "disagree on whether to use instance IDs", fix: "service configs wiki"},
 }
 

@@ -64,6 +64,7 @@ const (
 	NoServicePolicy  SharedCause = "no-service-policy"
 	NoRouterPolicy   SharedCause = "no-router-policy"
 	NoHostConfig     SharedCause = "no-host-config"
+	PortNotAllowed   SharedCause = "port-not-allowed"
 	NoTerminator     SharedCause = "no-terminator"
 	NoLink           SharedCause = "no-link"
 )
@@ -74,7 +75,9 @@ var stages = []string{"dns", "connect", "tls", "response"}
 const stageSuffix = "-fails"
 
 // ListedCauses are the shared causes that the output of the ziti CLI decides.
-var ListedCauses = []SharedCause{NoServicePolicy, NoRouterPolicy, RouterOffline, NoHostConfig, NoTerminator, NoLink}
+var ListedCauses = []SharedCause{
+	NoServicePolicy, NoRouterPolicy, RouterOffline, NoHostConfig, PortNotAllowed, NoTerminator, NoLink,
+}
 
 // SharedCauses lists the shared causes.
 var SharedCauses = append([]SharedCause{

@@ -480,14 +480,18 @@ diagnoses:
     causes:
       - {id: allowed-port-ranges, if: {text: [allowedPortRanges, allowed port ranges]}}
     remedy:
-      - check: Check the allow lists in the host config of {dial.service|the service}.
+      - check: Compare the ports in the intercept config of {dial.service|the service} with those of its host config.
         command: ziti edge list service configs {dial.service|the service name} -j
+        for: [allowed-port-ranges, port-not-allowed]
       - repair: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
           config instead.
         warning: every identity that can dial the service gains access to what you add.
         for: allowed-port-ranges
         risky: true
+      - check: Check the allow lists in the host config of {dial.service|the service}.
+        command: ziti edge list service configs {dial.service|the service name} -j
+        for: not allowed-port-ranges
       - repair: >-
           Add the rejected value to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
           error says. If it should stay blocked, remove it from the intercept config instead.

@@ -110,6 +110,17 @@ network:
           warning: this replaces the service's list of configs, so include its intercept config.
         - confirm: Confirm that the service has a terminator.
           command: ziti edge list terminators 'service.name="{service}"'
+    - id: intercepted-port-not-allowed
+      claim: the host config of {service} does not allow all intercepted ports
+      headline: 'Service {service} intercepts ports that its host config does not allow: {names}'
+      summary: The hosting side forwards the dialed port only if it is in `allowedPortRanges`, and rejects other dials.
+      steps:
+        - repair: >-
+            Add {names} to `allowedPortRanges` in the host config. If a port should stay blocked, remove it from the
+            intercept config instead.
+          warning: every identity that can dial the service gains access to what you add.
+          for: port-not-allowed
+          risky: true
     - id: instance-id-unused
       claim: only one side of {service} uses instance IDs
       headline: The clients and hosts of {service} disagree on whether to use instance IDs

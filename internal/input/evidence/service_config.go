@@ -44,6 +44,26 @@ func (r PortRange) String() string {
 	return fmt.Sprintf("%d-%d", r.Low, r.High)
 }
 
+// withoutPorts returns the parts of some ranges that no allowed range includes, in order.
+func withoutPorts(ranges, allowed []PortRange) (rest []PortRange) {
+	byLow := func(a, b PortRange) int { return a.Low - b.Low }
+	allowed = slices.SortedFunc(slices.Values(allowed), byLow)
+	next := 0 // the lowest port that has not been examined
+	for _, r := range slices.SortedFunc(slices.Values(ranges), byLow) {
+		for next = max(next, r.Low); next <= r.High; {
+			switch {
+			case len(allowed) > 0 && allowed[0].Low <= next:
+				next, allowed = max(next, allowed[0].High+1), allowed[1:]
+			case len(allowed) > 0 && allowed[0].Low <= r.High:
+				rest, next = append(rest, PortRange{next, allowed[0].Low - 1}), allowed[0].Low
+			default:
+				rest, next = append(rest, PortRange{next, r.High}), r.High+1
+			}
+		}
+	}
+	return rest
+}
+
 // serviceConfigKeys are the top-level keys of both types.
 var serviceConfigKeys = []string{
 	"address", "allowedAddresses", "allowedPortRanges", "allowedProtocols", "allowedSourceAddresses", "forwardAddress",

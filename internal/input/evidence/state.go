@@ -483,6 +483,23 @@ func (s *State) InterceptConfig(service string) (*ServiceConfig, Answer) {
 	return s.config(service, interceptV1)
 }
 
+// AllowsInterceptedPorts reports whether a host.v1 that forwards the dialed port allows all ports of the service's
+// intercept.v1, and returns the ranges that it does not allow.
+func (s *State) AllowsInterceptedPorts(service string) (a Answer, rejected []string) {
+	host, hasHost := s.HostConfig(service)
+	intercept, hasIntercept := s.InterceptConfig(service)
+	if host == nil || intercept == nil || !host.ForwardsPort {
+		return Answer{}, nil
+	}
+	for _, r := range withoutPorts(intercept.Ports, host.Ports) {
+		rejected = append(rejected, r.String())
+	}
+	if a = proven(len(rejected) == 0, intercept.cite(), host.cite()); hasHost.Truth != Yes || hasIntercept.Truth != Yes {
+		a = a.presumed()
+	}
+	return a, rejected
+}
+
 // config presumes that a config without a command line is the service's, if it is the only one of its type.
 func (s *State) config(service, configType string) (*ServiceConfig, Answer) {
 	service, _ = s.serviceName(service)

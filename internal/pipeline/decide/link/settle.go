@@ -61,6 +61,7 @@ var listTests = []listTest{
 	{rules.RouterOffline, "", (*inquiry).areNamedRoutersOnline},
 	{rules.RouterOffline, "allowed-routers-offline", (*inquiry).hasOnlineRouter},
 	{rules.NoHostConfig, "host-config-missing", (*inquiry).hasHostConfig},
+	{rules.PortNotAllowed, "intercepted-port-not-allowed", (*inquiry).allowsInterceptedPorts},
 	{rules.NoTerminator, "instance-id-unused", (*inquiry).usesInstances},
 	{rules.NoTerminator, "instance-not-bound", (*inquiry).hasInstance},
 	{rules.NoTerminator, "terminator-missing", func(q *inquiry, service string) reply {
@@ -69,7 +70,7 @@ var listTests = []listTest{
 	{rules.NoLink, "link-missing", (*inquiry).areLinked},
 }
 
-// A reply is an answer, and the identities or instance IDs that it is about.
+// A reply is an answer, and the identities, instance IDs or ports that it is about.
 type reply struct {
 	evidence.Answer
 	about []string
@@ -301,6 +302,11 @@ func (q *inquiry) hasOnlineRouter(service string) reply {
 func (q *inquiry) hasHostConfig(service string) reply {
 	_, a := q.state.HostConfig(service)
 	return reply{Answer: a}
+}
+
+func (q *inquiry) allowsInterceptedPorts(service string) reply {
+	a, ports := q.state.AllowsInterceptedPorts(service)
+	return reply{a, ports}
 }
 
 func (q *inquiry) hasInstance(service string) reply {
