@@ -494,7 +494,8 @@ func (s *State) AllowsInterceptedPorts(service string) (a Answer, rejected []str
 	for _, r := range withoutPorts(intercept.Ports, host.Ports) {
 		rejected = append(rejected, r.String())
 	}
-	if a = proven(len(rejected) == 0, intercept.cite(), host.cite()); hasHost.Truth != Yes || hasIntercept.Truth != Yes {
+	a = proven(len(rejected) == 0, intercept.cite(), host.cite())
+	if hasHost.Truth != Yes || hasIntercept.Truth != Yes {
 		a = a.presumed()
 	}
 	return a, rejected

@@ -18,7 +18,7 @@ import (
 type group struct {
 	finding.Incident
 	start, last time.Time
-	onsets      []time.Time   // of its failures, in order; failed dials count only as its lead, since any cause fails them
+	onsets      []time.Time   // of its failures, in order; dials fail for any cause, so they count only as the lead
 	firstEnd    time.Time     // what end returned when the group was formed, for the bonds of every pair
 	lastTurn    *group        // the last incident of its schedule; nil without a schedule
 	core        inventory.Set // the nodes and services that its earliest layers are about
