@@ -486,4 +486,6 @@ diagnoses:
         steps:
           - {see: fact:killed, at: node, as: kill}
           - {absent: [fact:quorum-lost, fact:quorum-unreachable], within: {of: kill, from: 0s, to: 1m}} # that finding counts it
-          - {absent: fact:member-away, at: node, where: {removed: "yes"}, within: {of: kill, from: -1m, to: 1m}} # likewise
+          - absent: fact:member-away # likewise
+            where: {id: $kill.id, removed: "yes"}
+            within: {of: kill, from: -1m, to: 1m}
