@@ -33,6 +33,10 @@ var raftCases = map[string]string{
 	"partition-and-slow-disk": "network-partition ongoing",
 	"leader-paused":           "quorum-loss over",
 	"follower-paused":         "quorum-loss over",
+	"stalled-voter":           "quorum-loss ongoing",
+	"all-killed":              "quorum-loss over",
+	"all-stopped":             "",
+	"only-removed-runs":       "quorum-loss ongoing, removed-member-still-running ongoing",
 	"killed-then-removed":     "member-down over",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",

@@ -232,6 +232,11 @@ diagnoses:
         run-on: '{node}'
         if: {known: loss.unreachable, unknown: loss.start}
         for: not not-parsed
+      - check: Check for a stalled disk or memory pressure, which keeps the controller from voting.
+        command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
+        run-on: '{loss.hung}'
+        if: {known: loss.hung}
+        for: not not-parsed
       - repair: >-
           Bring back {loss.spare}, so that the cluster can tolerate another failure. If a member is gone for good, remove
           it once there is a leader.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
 )
 
 // minPause is longer than a voter that is cut off stays silent before its next election.
@@ -47,6 +49,38 @@ func (r *roster) findPauses(mb *member) (all []*failure) {
 			pause := *first
 			pause.from, pause.until = event.Later(from, first.from), m.At
 			all = append(all, &pause)
+		}
+	}
+	return all
+}
+
+// findMissedElections returns the periods in which a voter had given up its own election and started no other, although
+// nobody led and another member that could reach it kept campaigning. Raft stores each vote before it goes on, so a
+// stalled disk has this effect, while the rest of the process keeps logging.
+//
+//	peer    ── election ── election ── election ── election ──
+//	member  ── election ─┤ follower of nobody, applies nothing
+func (r *roster) findMissedElections(mb *member) (all []period) {
+	for i, p := range mb.leaderless {
+		l := mb.node.LifetimeAt(p.To)
+		if !p.found || !p.settledAt.Equal(p.To) || l == nil {
+			continue
+		}
+		until := event.Earlier(l.Ended.At, cmp.Or(mb.writeAfter(p.To), nodes.Never))
+		if i+1 < len(mb.leaderless) {
+			until = event.Earlier(until, mb.leaderless[i+1].From)
+		}
+		if next := latest(r.leaders, p.To) + 1; next < len(r.leaders) {
+			until = event.Earlier(until, r.leaders[next].At)
+		}
+		at := until.Add(-minPause / 2)
+		campaigns := func(peer *member) bool {
+			_, isSeeking := covering(peer.leaderless, at)
+			f, fails := covering(mb.failures[peer], at)
+			return isSeeking && (!fails || !f.lastDial.After(p.To))
+		}
+		if r.awaitsElection(mb, p.To, until) && slices.ContainsFunc(r.members, campaigns) {
+			all = append(all, period{p.To, until})
 		}
 	}
 	return all

@@ -224,7 +224,10 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 			t = &Trouble{Witness: witness, Members: missing}
 		}
 	}
-	if t == nil || canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
+	if t == nil {
+		return findUnwitnessedLoss(s)
+	}
+	if canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
 		return nil
 	}
 	if generic.Every(t.Members, t.isSevered) {
@@ -238,6 +241,26 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 		unseen, possible = unseen+1, 3
 	}
 	t.IsOneSided = unseen >= Quorum(possible)
+	return []*Trouble{t}
+}
+
+// findUnwitnessedLoss counts the voters while no log shows one running. Both voters are killed at 10:00 and restarted
+// at 10:06, so neither logs that it has no leader. If the last to go was stopped, the cluster was shut down on purpose,
+// unless another controller keeps dialing it.
+func findUnwitnessedLoss(s *Snapshot) []*Trouble {
+	voters := s.Voters()
+	t := &Trouble{Members: generic.Filter(voters, func(st *Status) bool { return st.State.IsDown() })}
+	isTooFew := len(voters) > 1 && len(voters)-len(t.Members) < Quorum(len(voters))
+	if !s.Listed || !isTooFew || slices.ContainsFunc(voters, (*Status).IsProven) {
+		return nil
+	}
+	t.Witness = t.LastLost()
+	isAwaited := slices.ContainsFunc(t.Witness.failures, func(f *failure) bool {
+		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
+	})
+	if !t.Witness.HasLog || t.Witness.State == diagnosis.MemberStopped && !isAwaited {
+		return nil
+	}
 	return []*Trouble{t}
 }
 

@@ -168,7 +168,10 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 			generic.Btoi(a.State == diagnosis.MemberStopped)
 		return cmp.Or(stoppedFirst, b.Since.Compare(a.Since))
 	})
-	unreachable := generic.Filter(t.Members, func(st *Status) bool { return !st.State.IsDown() })
+	hung := generic.Filter(t.Members, func(st *Status) bool { return st.State == diagnosis.MemberStalled })
+	unreachable := generic.Filter(t.Members, func(st *Status) bool {
+		return !st.State.IsDown() && st.State != diagnosis.MemberStalled
+	})
 	name := "quorum-lost"
 	if voters-len(down) >= Quorum(voters) {
 		name = "quorum-unreachable"
@@ -176,7 +179,7 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	captures := []string{
 		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(t.Members)), "need", strconv.Itoa(Quorum(voters)),
 		"refused", strconv.Itoa(len(down)), "members", textutil.And(Names(t.Members)),
-		"unreachable", textutil.And(Names(unreachable)),
+		"unreachable", textutil.And(Names(unreachable)), "hung", textutil.And(Names(hung)),
 	}
 	if t.IsOneSided {
 		captures = append(captures, "one-sided", "yes")

@@ -91,7 +91,7 @@ func be(n int, past bool) string {
 	return textutil.Plural(n, "is", "are")
 }
 
-// describeMissing returns one clause for the members that are down, and one for those that are only unreachable.
+// describeMissing returns one clause for each way in which members are missing.
 func describeMissing(members []*cluster.Status, past bool) string {
 	names := map[string][]string{}
 	for _, st := range members {
@@ -100,6 +100,8 @@ func describeMissing(members []*cluster.Status, past bool) string {
 			word = "stopped"
 		} else if st.State.IsDown() {
 			word = "down"
+		} else if st.State == diagnosis.MemberStalled {
+			word = "unresponsive"
 		}
 		names[word] = append(names[word], st.Name)
 	}
