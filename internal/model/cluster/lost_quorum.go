@@ -1,0 +1,96 @@
+package cluster
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/raftlog"
+)
+
+// findLostQuorum counts the voters from the side of each member without a leader, and blames as few as it can. A voter
+// that is cut off counts only if the logs show every member, because it may otherwise have a leader on its side.
+func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
+	if s.HasLeader() {
+		return nil
+	}
+	voters, seesAll := s.Voters(), s.showsAllMembers()
+	var t *Trouble
+	canElect := false
+	for _, witness := range s.witnesses {
+		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
+			continue
+		}
+		missing := generic.Filter(voters, func(st *Status) bool {
+			f := st.failureBy(witness)
+			isPartitioned := st.isSeveredFrom(witness)
+			isStarting := f != nil && st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
+				f.latest.LastAt.Sub(f.line.At) < raftlog.MaxListenDelay
+			return st.State.IsAway() || f != nil && (!isPartitioned || seesAll) && !isStarting
+		})
+		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
+		wait, _ := covering(witness.member.leaderless, s.At)
+		isHopeless := seesAll && wait.To.Sub(wait.From) >= minAbsence // no election takes that long
+		canElect = canElect || !isTooFew && !isHopeless && slices.Contains(voters, witness)
+		if isTooFew && (t == nil || len(missing) < len(t.Members)) {
+			t = &Trouble{Witness: witness, Members: missing}
+		}
+	}
+	if t == nil {
+		return findUnwitnessedLoss(s)
+	}
+	if canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
+		return nil
+	}
+	if generic.Every(t.Members, t.isSevered) {
+		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
+	}
+	// Voters without a log may have a leader among themselves. Without a list, assume the smallest cluster that could.
+	isUnseen := func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }
+	unseen := len(generic.Filter(s.Members, isUnseen))
+	possible := len(generic.Filter(s.Members, (*Status).MayVote))
+	if !s.Listed && possible == 2 {
+		unseen, possible = unseen+1, 3
+	}
+	t.IsOneSided = unseen >= Quorum(possible)
+	return []*Trouble{t}
+}
+
+// findUnwitnessedLoss counts the voters while no log shows one running. Both voters are killed at 10:00 and restarted
+// at 10:06, so neither logs that it has no leader. If the last to go was stopped, the cluster was shut down on purpose,
+// unless another controller keeps dialing it.
+func findUnwitnessedLoss(s *Snapshot) []*Trouble {
+	voters := s.Voters()
+	t := &Trouble{Members: generic.Filter(voters, func(st *Status) bool { return st.State.IsDown() })}
+	isTooFew := len(voters) > 1 && len(voters)-len(t.Members) < Quorum(len(voters))
+	if !s.Listed || !isTooFew || slices.ContainsFunc(voters, (*Status).IsProven) {
+		return nil
+	}
+	t.Witness = t.LastLost()
+	isAwaited := slices.ContainsFunc(t.Witness.failures, func(f *failure) bool {
+		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
+	})
+	if !t.Witness.HasLog || t.Witness.State == diagnosis.MemberStopped && !isAwaited {
+		return nil
+	}
+	return []*Trouble{t}
+}
+
+func hasLeaderAgain(s *Snapshot, t *Trouble) bool {
+	witness := s.Find(t.Witness.Name) // a voter that has just started is not yet known to lack a leader
+	isStillSeeking := witness.IsProven() && witness.Leaderless
+	leader := s.Find(s.Leader)
+	wasElected := leader != nil && leader.IsProven() && !leader.Role.Since.Before(t.Last)
+	return s.HasLeader() && !isStillSeeking || wasElected || !s.LastWrite.Before(t.Last)
+}
+
+// isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.
+func isLastingLoss(t *Trouble) bool {
+	started := t.Witness.Since
+	wasStopped := t.Witness.member.periods.At(started.Add(-1)).State == diagnosis.MemberStopped
+	isColdStart := wasStopped && !t.first.Before(started) && t.IsOver() && t.Until.Sub(started) <= maxColdStart
+	if !t.Snapshot.Listed { // an unseen voter may be about to win
+		return t.held >= raftlog.MaxListenDelay && !isColdStart
+	}
+	return t.Last.Sub(t.From) >= minOutage && !isColdStart
+}
