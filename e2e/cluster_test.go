@@ -37,7 +37,10 @@ var raftCases = map[string]string{
 	"all-killed":              "quorum-loss over",
 	"all-stopped":             "",
 	"only-removed-runs":       "quorum-loss ongoing, removed-member-still-running ongoing",
+	"slow-voter-then-stop":    "quorum-loss ongoing",
+	"slow-voters":             "quorum-loss ongoing",
 	"killed-then-removed":     "member-down over",
+	"loss-during-absence":     "quorum-loss over, quorum-loss over, member-down over, member-down over",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",
 

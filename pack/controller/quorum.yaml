@@ -232,6 +232,17 @@ diagnoses:
         run-on: '{node}'
         if: {known: loss.unreachable, unknown: loss.start}
         for: not not-parsed
+      - restore: If the host is down or the controller is not running, start it. Its vote may complete a majority.
+        command: '@start ziti-controller'
+        run-on: '{loss.away}'
+        warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
+        if: {known: loss.away}
+      - investigate: >-
+          Check for a slow disk, swapping or CPU steal, in the columns `wa`, `si` and `st`. Raft must store each vote
+          before the election times out.
+        command: vmstat 1 5
+        run-on: '{loss.candidates}'
+        if: {known: loss.candidates}
       - check: Check for a stalled disk or memory pressure, which keeps the controller from voting.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
         run-on: '{loss.hung}'
@@ -245,7 +256,7 @@ diagnoses:
       - check: Check whether enough voters have returned to elect a leader.
         command: '@cluster list'
         run-on: '{node}, as root'
-        if: {unknown: [loss.merely-stopped, loss.one-sided]}
+        if: {unknown: [loss.merely-stopped, loss.one-sided, loss.candidates]}
         for: not not-parsed
       - repair: >-
           If too few voters can be brought back, recover from the member with the newest data. The procedure starts with
@@ -253,7 +264,7 @@ diagnoses:
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
-        if: {unknown: [loss.merely-stopped, loss.one-sided]}
+        if: {unknown: [loss.merely-stopped, loss.one-sided, loss.candidates]}
         for: not not-parsed
         risky: true
       - repair: To get a leader, rebuild the cluster from {node}.
@@ -264,9 +275,10 @@ diagnoses:
       - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         run-on: '{loss.members}'
+        if: {known: loss.members}
         for: resolved
       - prevent: If they failed together, move them to separate hosts, power supplies or networks.
-        if: {unknown: loss.merely-stopped}
+        if: {unknown: [loss.merely-stopped, loss.candidates]}
         for: resolved
       - prevent: Stop only one voter at a time, and only while the others can form a majority.
         if: {known: loss.merely-stopped}
@@ -305,6 +317,18 @@ diagnoses:
           {node} from a loss of quorum.
         steps:
           - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "yes"}}
+      - name: enough voters are running
+        confidence: certain
+        headline: 'The cluster has no leader: elections among {loss.candidates} keep failing'
+        summary: By the last member list in the logs, enough voters are running, but none wins a quorum of votes.
+        steps:
+          - {see: fact:elections-failed, at: node, as: loss, where: {over: "no"}}
+      - name: enough voters were running
+        confidence: certain
+        headline: 'The cluster had no leader for {duration}: elections among {loss.candidates} kept failing'
+        summary: By the member list in the logs, enough voters were running, but none won a quorum of votes.
+        steps:
+          - {see: fact:elections-failed, at: node, as: loss, where: {over: "yes"}}
 
   - id: member-down
     title: Cluster member is down or unreachable

@@ -21,6 +21,7 @@ func TestAddressLeft_RunningMemberRefusesConnections(t *testing.T) {
 		{"refused until it listened", false, slices.Concat(begin, []string{"unreachable@ctrl1 25s " + refused, "unreachable@ctrl1 30s " + refused}, runs)},
 		{"eventually connected", false, slices.Concat(begin, []string{"unreachable@ctrl1 25s " + refused, "unreachable@ctrl1 50s " + refused, "peer-connected@ctrl1 55s peer=ctrl2 address=" + there}, runs)},
 		{"listening, but certificate rejected", false, slices.Concat(begin, []string{"unreachable@ctrl1 25s " + refused, "unreachable@ctrl1 50s " + refused, "unreachable@ctrl1 55s peer=ctrl2 why=certificate address=" + there}, runs)},
+		{"timed out, and refused only once it had stopped", false, slices.Concat(begin, []string{"unreachable@ctrl1 25s peer=ctrl2 why=timeout address=" + there}, runs[:3], []string{"unreachable@ctrl1 71s 100s 5s " + refused})},
 		{"never reached there", false, slices.Concat([]string{begin[0], begin[1], begin[3], "stopping@ctrl2 5s", "started@ctrl2 6s id=ctrl2"}, []string{"unreachable@ctrl1 25s " + refused, "unreachable@ctrl1 55s " + refused}, runs)},
 	} {
 		if got := logtest.FactNodes(logtest.Build(x.lines...), "address-left") != ""; got != x.moved {

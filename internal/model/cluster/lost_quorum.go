@@ -5,6 +5,8 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/raftlog"
 )
 
@@ -58,22 +60,43 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 
 // findUnwitnessedLoss counts the voters while no log shows one running. Both voters are killed at 10:00 and restarted
 // at 10:06, so neither logs that it has no leader. If the last to go was stopped, the cluster was shut down on purpose,
-// unless another controller keeps dialing it.
+// unless another controller keeps dialing it. If it is back within a minute, the crash is the finding.
 func findUnwitnessedLoss(s *Snapshot) []*Trouble {
 	voters := s.Voters()
 	t := &Trouble{Members: generic.Filter(voters, func(st *Status) bool { return st.State.IsDown() })}
 	isTooFew := len(voters) > 1 && len(voters)-len(t.Members) < Quorum(len(voters))
-	if !s.Listed || !isTooFew || slices.ContainsFunc(voters, (*Status).IsProven) {
+	canWitness := func(st *Status) bool { return st.IsProven() || st.Leaderless }
+	if !s.Listed || !isTooFew || slices.ContainsFunc(voters, canWitness) {
 		return nil
 	}
 	t.Witness = t.LastLost()
 	isAwaited := slices.ContainsFunc(t.Witness.failures, func(f *failure) bool {
 		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
 	})
-	if !t.Witness.HasLog || t.Witness.State == diagnosis.MemberStopped && !isAwaited {
+	staysDown := t.Witness.member.periods.At(t.Witness.Since.Add(maxColdStart)).State.IsDown()
+	if !t.Witness.HasLog || !staysDown || t.Witness.State == diagnosis.MemberStopped && !isAwaited {
 		return nil
 	}
 	return []*Trouble{t}
+}
+
+// findFailedElections returns a period without a leader that the count of voters does not explain. It needs the log of
+// every member that runs, because any other could be the leader.
+func findFailedElections(s *Snapshot, open []*Status) []*Trouble {
+	if s.HasLeader() || !s.showsAllMembers() {
+		return nil
+	}
+	voters := s.Voters()
+	candidates := generic.Filter(open, func(st *Status) bool {
+		return st.IsProven() && st.Leaderless && slices.Contains(voters, st)
+	})
+	isElection := func(m *event.Match) bool { return m.Effect == effect.BecameCandidate }
+	if len(candidates) < max(2, Quorum(len(voters))) ||
+		!slices.ContainsFunc(leaderlessProofOf(s.At, candidates...), isElection) {
+		return nil
+	}
+	away := generic.Filter(voters, func(st *Status) bool { return st.State.IsAway() })
+	return []*Trouble{{Witness: candidates[0], Members: away, Others: candidates}}
 }
 
 func hasLeaderAgain(s *Snapshot, t *Trouble) bool {

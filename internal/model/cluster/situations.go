@@ -41,6 +41,10 @@ var situations = []situation{
 	// ctrl2 is unreachable from 10:00 and ctrl3 is stopped at 10:30, which is when quorum is lost.
 	{"quorum-lost", findLostQuorum, hasLeaderAgain, isLastingLoss, (*roster).reportLostQuorum},
 
+	// Enough voters run and reach each other, but none of them wins an election. Of three voters, ctrl1 is stopped at
+	// 10:00, and ctrl2's disk is too slow to store a vote in time. If they elect a leader by 10:02, that is a failover.
+	{"elections-fail", findFailedElections, hasLeaderAgain, lasts(minAbsence), (*roster).reportFailedElections},
+
 	// Voters that provably run cannot reach each other. From 10:00, ctrl1's dials to ctrl3 time out, while ctrl3 logs
 	// one election after another. If ctrl3 logs nothing, it is only unreachable.
 	{"partition", findPartition, areAllWell, lasts(minOutage), (*roster).reportPartition},
@@ -126,7 +130,7 @@ func (st *Status) refusalWhileRunning(f *failure) time.Duration {
 		l.From.Sub(f.line.At) > minAbsence && before.Ended.At.Sub(before.From) < raftlog.MaxListenDelay {
 		return 0 // in a restart loop, repeated lines are counted together, and so make one long run
 	}
-	return event.Earlier(f.latest.LastAt, l.Ended.At).Sub(event.Later(f.line.At, l.From))
+	return event.Earlier(f.latest.LastAt, l.Ended.At).Sub(event.Later(f.firstRefusal, l.From))
 }
 
 // isWell reports whether there is news, since t last held, that a member runs, has a leader and can be reached.

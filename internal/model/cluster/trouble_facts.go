@@ -201,6 +201,14 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	r.addFact(t, name, t.Witness.member, because, captures...)
 }
 
+func (r *roster) reportFailedElections(t *Trouble) {
+	voters := len(t.Snapshot.Voters())
+	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Others...), proofOf(t.Members...))
+	r.addFact(t, "elections-failed", t.Witness.member, because,
+		"voters", strconv.Itoa(voters), "need", strconv.Itoa(Quorum(voters)),
+		"away", textutil.And(Names(t.Members)), "candidates", textutil.And(Names(t.Others)))
+}
+
 func (r *roster) reportAbsence(t *Trouble) {
 	st := t.Subject
 	witness := r.reporterOf(st)

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/cluster"
 	"zlog/internal/pipeline/decide/finding"
@@ -16,7 +17,7 @@ import (
 
 // troubleSubjects returns a subject for each kind of trouble that c reports, except the one that lasts longest into the
 // logs. A finding has one headline and one member table. The lines of each subject are added to taken.
-func troubleSubjects(c *finding.Linked, taken map[*event.Match]bool) (all []Subject) {
+func troubleSubjects(c *finding.Linked, found []*finding.Linked, taken map[*event.Match]bool) (all []Subject) {
 	troubles := c.Troubles()
 	var kinds []*cluster.Trouble // the last of each kind
 	for _, t := range troubles {
@@ -27,7 +28,7 @@ func troubleSubjects(c *finding.Linked, taken map[*event.Match]bool) (all []Subj
 		if kind.Subject != nil && kind.End().After(kinds[len(kinds)-1].From) {
 			continue // members that are in trouble together are told together
 		}
-		own := linesDuring(c, generic.Filter(troubles, kind.IsRelapseOf))
+		own := withoutOtherTroubles(c, found, linesDuring(c, generic.Filter(troubles, kind.IsRelapseOf)))
 		name := textutil.And(cluster.Names(kind.Members)) + " from " + kind.From.UTC().Format(time.RFC3339)
 		all = append(all, memberSubject(c, name, own, taken))
 	}
@@ -73,6 +74,20 @@ func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match 
 		t := s.History.TroubleOf(fact)
 		return t != nil && t.IsRelapseOf(troubles[0])
 	})...)
+}
+
+// withoutOtherTroubles returns lines without those that only the finding of another trouble accounts for. A member is
+// away for an hour, and meanwhile quorum is lost for a minute: the leader's stepping down belongs to that loss.
+func withoutOtherTroubles(c *finding.Linked, found []*finding.Linked, lines []*event.Match) []*event.Match {
+	others := generic.Filter(found, func(o *finding.Linked) bool {
+		return o.Scope == c.Scope && o.Kind == finding.Rule && o.Trouble() != nil
+	})
+	return slices.DeleteFunc(lines, func(m *event.Match) bool {
+		accountsFor := func(o *finding.Linked) bool {
+			return slices.Contains(o.Rule.Evidence, m.Signature) && diagnosis.AnyOverlaps(o.Occurrences, m.At, m.LastAt)
+		}
+		return !slices.Contains(c.Rule.Evidence, m.Signature) && slices.ContainsFunc(others, accountsFor)
+	})
 }
 
 // sees reports whether a variant of a rule rests on a fact.

@@ -44,7 +44,7 @@ func (r Result) Subjects(s *finding.Scope) (all []Subject) {
 	for _, c := range generic.Filter(r.Found, func(c *finding.Linked) bool { return c.Scope == s }) {
 		incidents = append(incidents, c.Led...)
 		if c.Kind == finding.Rule {
-			all = slices.Concat(all, troubleSubjects(c, taken), recoveredSubjects(c, taken))
+			all = slices.Concat(all, troubleSubjects(c, r.Found, taken), recoveredSubjects(c, taken))
 		}
 	}
 	phases, incidents := phaseSubjects(s, incidents, taken)
