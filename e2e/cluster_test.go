@@ -41,6 +41,8 @@ var raftCases = map[string]string{
 	"slow-voters":             "quorum-loss ongoing",
 	"killed-then-removed":     "member-down over",
 	"loss-during-absence":     "quorum-loss over, quorum-loss over, member-down over, member-down over",
+	"relapse":                 "quorum-loss ongoing",
+	"loss-after-recovery":     "leaderless-threshold ongoing, network-partition over, network-partition over",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",
 

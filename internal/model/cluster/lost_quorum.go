@@ -73,7 +73,7 @@ func findUnwitnessedLoss(s *Snapshot) []*Trouble {
 	isAwaited := slices.ContainsFunc(t.Witness.failures, func(f *failure) bool {
 		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
 	})
-	staysDown := t.Witness.member.periods.At(t.Witness.Since.Add(maxColdStart)).State.IsDown()
+	staysDown := t.Witness.member.periods.At(t.Witness.Since.Add(maxColdStart)).AwaySince.Equal(t.Witness.AwaySince)
 	if !t.Witness.HasLog || !staysDown || t.Witness.State == diagnosis.MemberStopped && !isAwaited {
 		return nil
 	}

@@ -150,10 +150,18 @@ func (c Clock) listOccurrences(d *diagnosis.Diagnosis) (out []string) {
 // maxOccurrenceNotes is how many other occurrences of the leading finding an answer names.
 const maxOccurrenceNotes = 2
 
-// otherOccurrenceNotes names the latest other occurrences of d if its headline is not true of them.
+// otherOccurrenceNotes names the latest other occurrences of d if its headline is not true of them, or if d is a
+// relapse in a cluster, whose text is only about the present.
 func (c Clock) otherOccurrenceNotes(d *diagnosis.Diagnosis) (out []string) {
+	isRelapse := d.Members != nil && d.Status == diagnosis.Ongoing
 	for _, o := range slices.Backward(d.Occurrences) {
-		if !d.PlacesDiffer || o.From.Equal(d.From.Time) || len(out) == maxOccurrenceNotes {
+		if o.From.Equal(d.From.Time) || len(out) == maxOccurrenceNotes {
+			continue
+		}
+		if !d.PlacesDiffer {
+			if isRelapse && o.Status == diagnosis.Resolved && o.Until.Before(d.From.Time) {
+				out = append(out, "Earlier, from "+c.period(o.From, o.Until)+": "+EnsurePeriod(d.Title))
+			}
 			continue
 		}
 		title := d.TitleOf(&o)

@@ -75,10 +75,10 @@ func hasRecovered(f *finding.Failure) bool {
 }
 
 // beginsAfter reports whether g began too long after the end of an earlier group to continue it. A proven recovery
-// leaves less room than a pause.
+// leaves less room than a pause, and the history of the cluster proves the end of even a short trouble.
 func (g *group) beginsAfter(end time.Time, earlier *group) bool {
 	pause := g.start.Sub(end)
-	return pause > lag || pause > minRecovery && hasRecovered(earlier.Lead())
+	return pause > lag || pause > minRecovery && (hasRecovered(earlier.Lead()) || earlier.Lead().Of.Trouble() != nil)
 }
 
 // splitAtRelapses splits the failures that paused while another had provably recovered, and returned with it. They log
