@@ -20,7 +20,8 @@ func (a *recordAssembler) novelKind(st *stream, at timestamp, record []byte) uin
 	if a.recentKinds == nil || at.clock == event.ClockNone {
 		return 0
 	}
-	if kind := kindOf(unsafeString(record)); kind != 0 && a.recentKinds.Add(inStreamAndHour(kind, st, at)) {
+	kind, site := kindOf(unsafeString(record))
+	if scope := hashScope(st, at); kind != 0 && a.recentKinds.Add(kind*scope, site*scope) {
 		return kind
 	}
 	return 0
@@ -28,39 +29,54 @@ func (a *recordAssembler) novelKind(st *stream, at timestamp, record []byte) uin
 
 // hasNovel reports whether one of some unwrapped lines that were logged within one second would be novel.
 func (a *recordAssembler) hasNovel(at timestamp, lines []byte) bool {
+	scope := hashScope(a.root, at)
 	for rest := unsafeString(lines); a.recentKinds != nil && rest != ""; {
 		var line string
 		line, rest, _ = strings.Cut(rest, "\n")
-		if kind := kindOf(line); kind != 0 && !a.recentKinds.Has(inStreamAndHour(kind, a.root, at)) {
+		if kind, site := kindOf(line); kind != 0 && a.recentKinds.IsNew(kind*scope, site*scope) {
 			return true
 		}
 	}
 	return false
 }
 
-func inStreamAndHour(kind uint64, st *stream, at timestamp) uint64 {
-	return event.HashPeriod(event.HashText(kind, st.id), at.sec)
+// hashScope returns a hash of a stream and an hour. It is odd, so its products with different hashes differ.
+func hashScope(st *stream, at timestamp) uint64 {
+	return event.HashPeriod(event.HashText(1, st.id), at.sec) | 1
 }
 
-// kindOf returns a hash of the kind of a record, or 0 for JSON without a message.
-func kindOf(record string) uint64 {
+// kindOf returns a hash of the kind of a record, or 0 for JSON without a message. If the record has the line number of
+// its log statement, site is a hash of that statement.
+//
+//	{"file":"…/mesh.go:412","func":"…/mesh.(*impl).GetOrConnectPeer","level":"info","msg":"creating new peer for …
+func kindOf(record string) (kind, site uint64) {
 	const seed = 1
 	if !strings.HasPrefix(record, "{") {
-		return hashTextKind(seed, record)
+		return hashTextKind(seed, record), 0
 	}
 	// A search stops at each occurrence of its first byte, so the keys lack their opening quotes.
 	hash := uint64(seed)
-	if _, rest, found := strings.Cut(record, `func":"`); found {
-		site := beforeQuote(rest)
-		hash = event.HashLetters(hash, lastBytes(site))
-		if _, message, found := strings.Cut(rest[len(site):], `msg":"`); found {
-			return hashMessage(hash, message)
+	if before, rest, found := strings.Cut(record, `func":"`); found {
+		function := beforeQuote(rest)
+		hash = event.HashLetters(hash, lastBytes(function))
+		if _, message, found := strings.Cut(rest[len(function):], `msg":"`); found {
+			return hashMessage(hash, message), hashSite(hash, before, message)
 		}
 	}
 	if _, message, found := strings.Cut(record, `msg":"`); found {
-		return hashMessage(hash, message)
+		return hashMessage(hash, message), 0
 	}
-	return 0
+	return 0, 0
+}
+
+// hashSite adds to the hash of a function the line number with which the fields before it end, or returns 0 if they do
+// not. It adds the first letters of the message too, because an adapter logs many messages from one line.
+func hashSite(function uint64, fields, message string) uint64 {
+	end := fields[max(0, len(fields)-len(`:1234","`)):]
+	if strings.IndexByte(end, ':') < 0 {
+		return 0
+	}
+	return event.HashLetters(event.HashText(function, end), message[:min(len(message), 3)])
 }
 
 func hashTextKind(hash uint64, line string) uint64 {

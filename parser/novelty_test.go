@@ -41,3 +41,23 @@ func TestNovel_FirstOfEachKindAndHourBypassesTheFilter(t *testing.T) {
 		})
 	}
 }
+
+func TestNovel_IDsInOneStatementHideNoOther(t *testing.T) {
+	const pattern = `{"file":"pkg/peer.go:%d","func":"pkg.connect","level":"info","msg":"%s","time":"2026-04-02T09:00:00.000Z"}` + "\n"
+	var text strings.Builder
+	for i := range 100 {
+		fmt.Fprintf(&text, pattern, 40, fmt.Sprintf("peer %c%cx7 connected", 'a'+i/10, 'a'+i%10))
+	}
+	fmt.Fprintf(&text, pattern, 52, "peer aax7 was quarantined")
+	fmt.Fprintf(&text, pattern, 40, "another message of an adapter")
+	events, _ := readText(t, text.String(), Options{IncludeNovel: true})
+	var novel []int
+	for _, e := range events {
+		if e.Novel != 0 {
+			novel = append(novel, e.Line)
+		}
+	}
+	if want := []int{1, 2, 3, 4, 5, 6, 7, 8, 101, 102}; !slices.Equal(novel, want) {
+		t.Errorf("lines %v are novel, want %v", novel, want)
+	}
+}

@@ -3,18 +3,37 @@ package event
 // KindPeriod is the number of seconds after which a kind of record counts as novel again; see Event.Novel.
 const KindPeriod = 3600
 
-// RecentKinds remembers the hashes of recent kinds of record. It forgets one when another needs its place, so a kind
-// can be reported as new more than once. The zero value is empty.
-type RecentKinds [1 << 11]uint64
+// maxKindsPerSite limits a log statement whose message has an ID near its start, which makes each record a new kind.
+const maxKindsPerSite = 8
 
-// Has reports whether a hash is remembered.
-func (r *RecentKinds) Has(hash uint64) bool { return r[hash>>53] == hash }
+// RecentKinds remembers the hashes of recent kinds of record, and counts them by the hash of their log statement, the
+// site. A site of 0 is unknown, and has no limit. It forgets a hash when another needs its place, so a kind can be
+// reported as new more than once. The zero value is empty.
+type RecentKinds struct {
+	kinds [1 << 13]uint32 // the top bits of a hash are its index, and the next 32 its tag
+	sites [1 << 10]struct{ tag, kinds uint32 }
+}
 
-// Add remembers a hash, and reports whether it is new.
-func (r *RecentKinds) Add(hash uint64) bool {
-	isNew := !r.Has(hash)
-	r[hash>>53] = hash
-	return isNew
+func tagOf(hash uint64) uint32 { return uint32(hash >> 19) }
+
+// IsNew reports whether a kind is not remembered, and its site has room for another.
+func (r *RecentKinds) IsNew(kind, site uint64) bool {
+	s := &r.sites[site>>54]
+	return r.kinds[kind>>51] != tagOf(kind) && (site == 0 || s.tag != tagOf(site) || s.kinds < maxKindsPerSite)
+}
+
+// Add remembers a kind if it is new, and reports whether it was.
+func (r *RecentKinds) Add(kind, site uint64) bool {
+	if !r.IsNew(kind, site) {
+		return false
+	}
+	r.kinds[kind>>51] = tagOf(kind)
+	s := &r.sites[site>>54]
+	if s.tag != tagOf(site) {
+		s.tag, s.kinds = tagOf(site), 0
+	}
+	s.kinds++
+	return true
 }
 
 const hashPrime = 0x9e3779b97f4a7c15

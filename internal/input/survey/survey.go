@@ -16,6 +16,7 @@ const (
 	maxTypes       = 5_000   // in one stream; later ones are not noted
 	maxAppearances = 12      // of one type; the last one then lasts to the end of the log
 	maxRecordBytes = 4 << 10 // longer records are stack traces and dumps
+	maxCachedKinds = 20_000
 	period         = event.KindPeriod * time.Second
 )
 
@@ -85,7 +86,7 @@ func (s *Survey) typeOf(e *event.Event) uint32 {
 	}
 	number, known := s.byKind[e.Novel]
 	if !known {
-		if s.byKind == nil || len(s.byKind) == maxCachedTemplates {
+		if s.byKind == nil || len(s.byKind) == maxCachedKinds {
 			s.byKind = map[uint64]uint32{}
 		}
 		number = s.types.Of(e)
@@ -118,7 +119,7 @@ func (s *Survey) hasNovelError(e *event.Event) bool {
 	}
 	hash := event.HashText(event.HashText(event.HashText(1, e.Source), e.Stream), e.Func[max(0, len(e.Func)-endBytes):])
 	hash = event.HashLetters(hash, text[max(0, len(text)-endBytes):])
-	return s.warnings.Add(event.HashPeriod(hash, e.Time.Unix()))
+	return s.warnings.Add(event.HashPeriod(hash, e.Time.Unix()), 0)
 }
 
 func (s *Survey) logOf(e *event.Event) *log {

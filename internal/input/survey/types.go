@@ -1,87 +1,83 @@
 package survey
 
 import (
+	"bytes"
 	"strings"
 
 	"zlog/internal/data/event"
 	"zlog/rules"
 )
 
-// maxCachedTemplates bounds the memory of Types.
-const maxCachedTemplates = 20_000
-
 // Types numbers the types of message. The zero value is ready for use. It is not safe for concurrent use.
 type Types struct {
-	byTemplate map[string]uint32
-	byName     map[string]uint32
-	names      []string
-	key, spare []byte
+	byName                map[string]uint32
+	names                 []string
+	name, template, spare []byte // buffers
 }
 
 // Of returns the number of the type of e.
 func (t *Types) Of(e *event.Event) uint32 {
-	t.key = append(append(append(t.key[:0], byte(e.Level)), e.Func...), 0)
-	start := len(t.key)
-	t.key, t.spare = rules.AppendTemplate(t.key, t.spare, e)
-	if n, ok := t.byTemplate[string(t.key)]; ok {
-		return n
-	}
-	if t.byName == nil {
-		t.byTemplate, t.byName = map[string]uint32{}, map[string]uint32{}
-	} else if len(t.byTemplate) == maxCachedTemplates {
-		clear(t.byTemplate)
-	}
-	name := typeName(e, string(t.key[start:]))
-	n, ok := t.byName[name]
+	t.template, t.spare = rules.AppendTemplate(t.template[:0], t.spare, e)
+	t.name = appendTypeName(t.name[:0], e, removeValues(t.template))
+	n, ok := t.byName[string(t.name)]
 	if !ok {
-		n = uint32(len(t.names))
-		t.byName[name], t.names = n, append(t.names, name)
+		if t.byName == nil {
+			t.byName = map[string]uint32{}
+		}
+		n, t.names = uint32(len(t.names)), append(t.names, string(t.name))
+		t.byName[t.names[n]] = n
 	}
-	t.byTemplate[string(t.key)] = n
 	return n
 }
 
-// typeName identifies a type of message by its function and first words, and by the end of its error. The rest of a
-// message tends to have names, which would make every service a new type.
-func typeName(e *event.Event, template string) string {
+// appendTypeName identifies a type of message by its function and first words, and by the end of its error. The rest of
+// a message tends to have names, which would make every service a new type.
+func appendTypeName(name []byte, e *event.Event, text []byte) []byte {
 	const keyWords = 3
-	words := strings.Fields(withoutValues(template))
-	name := e.Func[strings.LastIndexByte(e.Func, '/')+1:] + " " + strings.Join(words[:min(len(words), keyWords)], " ")
-	if e.Level >= event.LevelWarning {
-		name += " " + strings.Join(words[max(0, len(words)-keyWords):], " ")
+	name = append(name, e.Func[strings.LastIndexByte(e.Func, '/')+1:]...)
+	for i, rest := 0, text; i < keyWords; i++ {
+		var word []byte
+		word, rest, _ = bytes.Cut(bytes.TrimSpace(rest), []byte(" "))
+		name = append(append(name, ' '), word...)
+	}
+	for i := 0; i < keyWords && e.Level >= event.LevelWarning; i++ {
+		text = bytes.TrimSpace(text)
+		start := bytes.LastIndexByte(text, ' ') + 1
+		name, text = append(append(name, ' '), text[start:]...), text[:start]
 	}
 	return name
 }
 
-// withoutValues removes what is in square brackets, a word in parentheses, and a word that follows an equals sign.
-func withoutValues(text string) string {
-	var out strings.Builder
+// removeValues removes what is in square brackets, a word in parentheses, and a word that follows an equals sign. It
+// overwrites text.
+func removeValues(text []byte) []byte {
+	out := text[:0]
 	for {
-		i := strings.IndexAny(text, "[(=")
+		i := bytes.IndexAny(text, "[(=")
 		if i < 0 {
-			return out.String() + text
+			return append(out, text...)
 		}
-		out.WriteString(text[:i])
+		out = append(out, text[:i]...)
 		n := valueLength(text[i:])
 		if n == 0 {
-			out.WriteByte(text[i])
+			out = append(out, text[i])
 		}
 		text = text[i+max(n, 1):]
 	}
 }
 
 // valueLength returns the length of the value at the start of text, with its delimiters, or 0 if there is none.
-func valueLength(text string) int {
+func valueLength(text []byte) int {
 	switch text[0] {
 	case '[':
-		return strings.IndexByte(text, ']') + 1
+		return bytes.IndexByte(text, ']') + 1
 	case '(':
-		if end := strings.IndexAny(text, ") "); end > 0 && text[end] == ')' {
+		if end := bytes.IndexAny(text, ") "); end > 0 && text[end] == ')' {
 			return end + 1
 		}
 		return 0
 	}
-	end := strings.IndexAny(text, " \t\n\f\r[(")
+	end := bytes.IndexAny(text, " \t\n\f\r[(")
 	if end < 0 {
 		end = len(text)
 	}

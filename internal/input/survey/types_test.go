@@ -3,10 +3,11 @@ package survey
 import (
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"testing"
 )
 
-func TestWithoutValues_AgreesWithPattern(t *testing.T) {
+func TestRemoveValues_AgreesWithPattern(t *testing.T) {
 	pattern := regexp.MustCompile(`\[[^\]]*\]|\([^) ]*\)|=[^\s\[(]+`)
 	const alphabet = "ab []()==\t"
 	random := rand.New(rand.NewPCG(1, 2))
@@ -15,7 +16,7 @@ func TestWithoutValues_AgreesWithPattern(t *testing.T) {
 		for i := range text {
 			text[i] = alphabet[random.IntN(len(alphabet))]
 		}
-		if got, want := withoutValues(string(text)), pattern.ReplaceAllString(string(text), ""); got != want {
+		if got, want := string(removeValues(slices.Clone(text))), pattern.ReplaceAllString(string(text), ""); got != want {
 			t.Fatalf("%q: got %q, want %q", text, got, want)
 		}
 	}
