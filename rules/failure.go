@@ -75,7 +75,8 @@ func ParseFailure(e *event.Event) Failure {
 func HasErrorPrefix(text string) bool {
 	const maxPrefix = 40
 	head := text[:min(len(text), maxPrefix)]
-	return strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
+	isRecord := len(head) > 1 && (head[0] == '{' || head[0] == '(' || head[0] == '[' && head[1] < 'A')
+	return !isRecord && strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
 }
 
 // errorFields names the fields that hold an error, from the outermost to the innermost.

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"strings"
 
 	"zlog/internal/data/event"
@@ -30,7 +29,11 @@ func addPlainWords(hash uint32, text string) uint32 {
 		text = text[:max(0, strings.LastIndexByte(text[:maxWordBytes], ' '))]
 	}
 	for word := range strings.SplitSeq(text, " ") {
-		for _, c := range []byte(cmp.Or(plainWord(word), plainPath(word))) {
+		plain := plainWord(word)
+		if plain == "" {
+			plain = plainPath(word)
+		}
+		for _, c := range []byte(plain) {
 			hash = (hash ^ uint32(c)) * fnvPrime
 		}
 	}
@@ -40,19 +43,19 @@ func addPlainWords(hash uint32, text string) uint32 {
 // plainWord returns a word without the punctuation of its sentence, or "" if it may be a value, such as an address, a
 // number or an ID. About one short OpenZiti ID in seven has no digit, but nearly all of those have several capitals.
 func plainWord(word string) string {
-	word = strings.TrimLeft(strings.TrimRight(word, ",:;.)"), "(")
-	capitals := 0
-	for _, c := range []byte(word) {
-		if 'A' <= c && c <= 'Z' {
+	word = strings.TrimLeft(word, "(")
+	letters, capitals := 0, 0
+	for ; letters < len(word); letters++ {
+		if c := word[letters]; 'A' <= c && c <= 'Z' {
 			capitals++
 		} else if c < 'a' || c > 'z' {
-			return ""
+			break
 		}
 	}
-	if capitals > 1 {
+	if capitals > 1 || strings.TrimRight(word[letters:], ",:;.)") != "" {
 		return ""
 	}
-	return word
+	return word[:letters]
 }
 
 // plainPath returns the path in a word such as request[/current-identity], or "" if there is none or it may hold an ID.

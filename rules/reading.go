@@ -38,21 +38,22 @@ var subjectCaptures = []string{"member", "peer", "command", "leader", "version"}
 
 // messageKey returns Reading.Message for a line with some references. sig may be nil.
 func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {
-	var parts []string
+	longest := ""
+	consider := func(part string) {
+		if len(part) > len(longest) && strings.Contains(m.Text, part) {
+			longest = part
+		}
+	}
 	for i := 0; sig != nil && i < len(sig.Texts); i++ {
-		parts = append(parts, sig.Texts[i].literalParts()...)
+		for _, part := range sig.Texts[i].literalParts() {
+			consider(part)
+		}
 	}
 	for i := 0; sig != nil && i < len(sig.When); i++ {
 		for _, f := range sig.When[i].Fields {
 			if f.Field == "msg" && f.Op != OpRegex {
-				parts = append(parts, f.Text)
+				consider(f.Text)
 			}
-		}
-	}
-	longest := ""
-	for _, part := range parts {
-		if len(part) > len(longest) && strings.Contains(m.Text, part) {
-			longest = part
 		}
 	}
 	key := fnv.New64a()

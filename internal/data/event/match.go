@@ -190,9 +190,13 @@ func (m *Match) isJustAfter(earlier *Match) bool {
 	return distance > 0 && distance <= Adjacent
 }
 
-// Clone returns a copy of m that shares no memory with the parser's buffers. All its text is in one allocation.
-func (m *Match) Clone() *Match {
-	size := len(m.Text)
+// Clone returns a copy of m that shares no memory with the parser's buffers. All its text is in one allocation. If
+// its line equals kept, which is the line of an earlier copy, the two copies share it.
+func (m *Match) Clone(kept string) *Match {
+	size := 0
+	if m.Text != kept {
+		size = len(m.Text)
+	}
 	for _, f := range m.Captures {
 		size += len(f.Value)
 	}
@@ -203,7 +207,9 @@ func (m *Match) Clone() *Match {
 		return text.String()[text.Len()-len(s):]
 	}
 	c := *m
-	c.Text = keep(m.Text)
+	if c.Text = kept; m.Text != kept {
+		c.Text = keep(m.Text)
+	}
 	c.Captures = make([]Field, len(m.Captures))
 	for i, f := range m.Captures {
 		c.Captures[i] = Field{f.Key, keep(f.Value)}

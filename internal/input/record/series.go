@@ -69,7 +69,7 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 		if level < subjectOnly && msg.series >= maxDetailedSeries*int(level+1) {
 			continue
 		}
-		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line), model: cloneLine(line)}
+		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line), model: cloneLine(line, "")}
 		of.routine = of.role <= success || of.role == networkState && line[0].Capture("state") == "up"
 		for _, m := range of.model {
 			m.Captures = slices.DeleteFunc(m.Captures, func(c event.Field) bool { return !s.inKey(m, c.Key, level) })
@@ -119,11 +119,12 @@ func appendInnermost(key []byte, chain string) []byte {
 	return key
 }
 
-// cloneLine returns copies that can be freed on their own.
-func cloneLine(line []*event.Match) []*event.Match {
+// cloneLine returns copies that can be freed on their own. They may share kept, the text of an earlier copy.
+func cloneLine(line []*event.Match, kept string) []*event.Match {
 	out := make([]*event.Match, len(line))
 	for i, m := range line {
-		out[i] = m.Clone()
+		out[i] = m.Clone(kept)
+		kept = out[i].Text
 	}
 	return out
 }

@@ -183,7 +183,7 @@ func (s *Store) addTick(l *Log, of *series, t tick, line []*event.Match) {
 		return
 	}
 	x := sample{seq: t.seq, of: of, runLength: of.runLength, ordinal: *of.runLength}
-	x.line = cloneLine(line)
+	x.line = cloneLine(line, of.model[0].Text)
 	for i := range line {
 		x.line[i].Seq = l.seqBase + int(t.seq) + i
 	}

@@ -172,13 +172,18 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny
 	failing := map[server]bool{}
 	for _, service := range services {
 		for _, o := range selectDials(n.outcomes(service), false, from, to) {
-			failing[server{o.log, o.server}] = o.server != ""
+			if o.server != "" {
+				failing[server{o.log, o.server}] = true
+			}
 		}
 	}
+	if len(failing) == 0 {
+		return false, false
+	}
 	accepted := selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait))
-	for s, isNamed := range failing {
+	for s := range failing {
 		for _, o := range accepted {
-			if at := (server{o.log, o.server}); isNamed && s.is(at) {
+			if at := (server{o.log, o.server}); s.is(at) {
 				fromAny, fromOther = true, fromOther || !failing[at]
 			}
 		}

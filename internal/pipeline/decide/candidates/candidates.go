@@ -52,9 +52,10 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 			continue
 		}
 		c := newCandidate(s, finding.Signature, id)
+		canBeHarmless := s.Rules.CanBeHarmless(id) // any other signature is reported anyway
 		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool {
-			// Any other signature is reported anyway.
-			return endsCommand(s, m) || s.Rules.CanBeHarmless(id) && best[m.Position()].ID == id && endsInput(s, m)
+			return rules.HasErrorPrefix(m.Text) &&
+				(endsCommand(s, m) || canBeHarmless && endsInput(s, m) && best[m.Position()].ID == id)
 		})
 		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
 			continue

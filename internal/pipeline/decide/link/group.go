@@ -24,6 +24,8 @@ type group struct {
 	core        inventory.Set // the nodes and services that its earliest layers are about
 	reach       inventory.Set // core, and the nodes that the core depends on
 
+	related []*finding.Linked // those of its candidates that a relation has linked to another
+
 	number int        // among the groups of one call of merge
 	bonds  []strength // how strongly each of those explains it, by number
 }
@@ -56,6 +58,9 @@ func newGroup(members ...*finding.Failure) *group {
 		g.last = event.Later(g.last, f.Last)
 	}
 	for _, f := range g.Members {
+		if c := f.Of; (c.Origin != nil || len(c.Explains) > 0) && !slices.Contains(g.related, c) {
+			g.related = append(g.related, c)
+		}
 		if f.Layer != rules.DialLayer || f == lead {
 			g.onsets = append(g.onsets, f.Start)
 		}
@@ -156,6 +161,10 @@ func merge(groups []*group) []*group {
 			best := -1
 			strongest := threshold - 1
 			for c, cause := range groups[:e] {
+				// Few pairs have the strongest bond, and the next leaves few groups, so most pairs are never weighed.
+				if threshold == byOrigin && !cause.hasOriginOf(groups[e]) {
+					continue
+				}
 				if s := cause.explainsCached(groups[e]); s > strongest {
 					best, strongest = c, s
 				}
