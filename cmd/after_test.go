@@ -74,6 +74,8 @@ func TestAfter_FollowsAnOutageWhoseLeadChanges(t *testing.T) {
 		}
 		if out, _, code := zlog(t, "", "--after", earlier, logs); code != exitOK || !strings.Contains(out, "Resolved: ") {
 			t.Errorf("%s, after it: status %d:\n%s", network, code, out)
+		} else if network == "bind-policy-deleted" && !strings.Contains(out, " succeeded") {
+			t.Errorf("%s: no successful dial proves the recovery:\n%s", network, out)
 		}
 	}
 }

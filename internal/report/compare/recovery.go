@@ -72,17 +72,27 @@ func (c *comparison) mentionPredicate(d *diagnosis.Diagnosis) func(string) bool 
 	}
 }
 
-// firstLineAfterResolution returns the first line that one of d's nodes logged once d was resolved.
+// firstLineAfterResolution returns the first successful dial of a service that d affected, or else the first line that
+// one of d's nodes logged once d was resolved. It returns nil rather than a warning, which would show no recovery.
 func (c *comparison) firstLineAfterResolution(d *diagnosis.Diagnosis) *diagnosis.Evidence {
+	for _, service := range d.FailingServices() {
+		for _, part := range c.current.History.Parts() {
+			if m := part.Dials.FirstSuccess(service, d.Until.Time); m != nil {
+				line := c.evidence(m)
+				line.Label = "A dial to " + service + " succeeded"
+				return line
+			}
+		}
+	}
 	var first *event.Match
 	for _, m := range c.current.History.Matches {
 		followsResolution := slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time)
-		if followsResolution && (first == nil || m.Time.Before(first.Time)) {
+		if followsResolution && m.Level < event.LevelWarning && (first == nil || m.Time.Before(first.Time)) {
 			first = m
 		}
 	}
 	if first == nil {
-		return latestEvidence(d)
+		return nil
 	}
 	return c.evidence(first)
 }
