@@ -43,6 +43,8 @@ var raftCases = map[string]string{
 	"loss-during-absence":     "quorum-loss over, quorum-loss over, member-down over, member-down over",
 	"relapse":                 "quorum-loss ongoing",
 	"loss-after-recovery":     "leaderless-threshold ongoing, network-partition over, network-partition over",
+	"rest-killed":             "quorum-loss over",
+	"slow-crash-loop":         "killed-without-trace ongoing",
 	"faults-in-a-row": "quorum-loss ongoing, removed-member-still-running ongoing, quorum-loss over, member-down over, " +
 		"member-down over",
 

@@ -63,7 +63,7 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	}
 	last = event.Later(last, n.silentSince(next))
 	// Its last line is at 08:00, a peer loses its connection at 09:00, and it starts again at 10:00.
-	if lost := s.finalContactLoss(n, last, next); lost != nil {
+	if lost := s.finalContactLoss(n, last, next); lost != nil && !s.isFirstAttemptAfter(last, lost) {
 		at := lost.At
 		if at.Sub(last) <= event.Simultaneous { // peers notice one after another
 			at = last.Add(1)
@@ -134,6 +134,14 @@ func (s *Set) finalContactLoss(n *Node, from, to time.Time) (lost *event.Match) 
 		}
 	}
 	return lost
+}
+
+// isFirstAttemptAfter reports whether the writer of a failure to reach a peer had only just started, long after the
+// peer's last line. The failure then shows when the writer came back, and not when the peer exited.
+func (s *Set) isFirstAttemptAfter(lastLine time.Time, lost *event.Match) bool {
+	l := s.Node(lost.Node).LifetimeAt(lost.At)
+	return lost.Effect == effect.Unreachable && l != nil && l.Start != nil &&
+		l.From.Sub(lastLine) > event.Nearby && lost.At.Sub(l.From) <= event.Nearby
 }
 
 // WriteTimes returns when the node applied Raft entries, in order.
