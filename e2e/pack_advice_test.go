@@ -80,7 +80,7 @@ func TestPackCommands_KnownPitfalls(t *testing.T) {
 		case has(`grep -nP "`) && has(`\$`):
 			problem = `the shell removes the backslash from \$`
 		case has("dns intercept") && !has("dns intercept IP range"):
-			problem = "the message contains the literal word IP"
+			problem = "the full message contains the literal word IP"
 		case has("list terminators") && has("service.id="):
 			problem = "the controller rejects this filter; use service="
 		case has("update service ") && has("--encryption"):

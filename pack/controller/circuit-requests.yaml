@@ -37,19 +37,19 @@ signatures:
           Start the tunneler or application that hosts the service, and keep it running whenever the service is
           needed.
       - check: If it was running, check that it has Bind access and a router in common with the service.
-        command: ziti edge policy-advisor identities {.host} {.service} -q
+        command: ziti edge policy-advisor identities {.host} {.service,serviceId|the service} -q
         for: no-service-policy or no-router-policy or router-offline
       - repair: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
         warning: verify the identity first, because it will receive the service's client traffic.
         risky: true
       - repair: If there is no common router, assign one of the hosting identity's routers to the service.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{.router}
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{serviceId|the service} --edge-router-roles @{.router}
         risky: true
       - check: >-
           If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
           require.
-        command: ziti edge list service configs {.service}
+        command: ziti edge list service configs {.service,serviceId|the service}
         for: no-host-config
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {serviceId|the service name or ID}
