@@ -447,7 +447,7 @@ diagnoses:
   - id: killed-without-trace
     title: Controller exited without logging a shutdown
     layer: process
-    headline: '{nodes} exited without logging a shutdown'
+    headline: '{nodes-exited} without logging a shutdown'
     resolved-headline: '{nodes} exited without logging a shutdown and later restarted'
     kind: fault
     severity: warning
