@@ -75,6 +75,7 @@ func ParseFailure(e *event.Event) Failure {
 func HasErrorPrefix(text string) bool {
 	const maxPrefix = 40
 	head := text[:min(len(text), maxPrefix)]
+	// Most lines are JSON, or begin with a process ID or a time, and need no regular expression.
 	isRecord := len(head) > 1 && (head[0] == '{' || head[0] == '(' || head[0] == '[' && head[1] < 'A')
 	return !isRecord && strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
 }
