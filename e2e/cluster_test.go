@@ -33,7 +33,7 @@ var raftCases = map[string]string{
 	"partition-and-slow-disk": "network-partition ongoing",
 	"leader-paused":           "quorum-loss over",
 	"follower-paused":         "quorum-loss over",
-	"stalled-voter":           "quorum-loss ongoing",
+	"stalled-voter":           "member-down ongoing, quorum-loss over",
 	"all-killed":              "quorum-loss over",
 	"all-stopped":             "",
 	"only-removed-runs":       "quorum-loss ongoing, removed-member-still-running ongoing",

@@ -17,7 +17,8 @@ func TestClone_CopiesAreIndependent(t *testing.T) {
 		same := *original
 		same.Captures = append([]Field{}, original.Captures...)
 		want = append(want, &same)
-		kept = append(kept, original.Clone())
+		earlier := []string{"", "another line", strings.Clone(original.Text)}[i%3]
+		kept = append(kept, original.Clone(earlier))
 		if c := kept[i].Captures; c == nil || cap(c) != len(c) {
 			t.Fatalf("match %d: captures have capacity %d and length %d, so an append would overwrite the next match", i, cap(c), len(c))
 		}

@@ -96,7 +96,7 @@ func findFailedElections(s *Snapshot, open []*Status) []*Trouble {
 		return nil
 	}
 	away := generic.Filter(voters, func(st *Status) bool { return st.State.IsAway() })
-	return []*Trouble{{Witness: candidates[0], Members: away, Others: candidates}}
+	return []*Trouble{{Witness: candidates[0], Members: away, candidates: candidates}}
 }
 
 func hasLeaderAgain(s *Snapshot, t *Trouble) bool {

@@ -203,10 +203,10 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 
 func (r *roster) reportFailedElections(t *Trouble) {
 	voters := len(t.Snapshot.Voters())
-	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Others...), proofOf(t.Members...))
+	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.candidates...), proofOf(t.Members...))
 	r.addFact(t, "elections-failed", t.Witness.member, because,
 		"voters", strconv.Itoa(voters), "need", strconv.Itoa(Quorum(voters)),
-		"away", textutil.And(Names(t.Members)), "candidates", textutil.And(Names(t.Others)))
+		"away", textutil.And(Names(t.Members)), "candidates", textutil.And(Names(t.candidates)))
 }
 
 func (r *roster) reportAbsence(t *Trouble) {
