@@ -216,17 +216,17 @@ func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 		subject = textutil.Count(i.Count, kind, kind+"s") + ` of "` + r.Signatures[k].Title + `"`
 	}
 	if len(r.Diagnoses) > 0 {
-		subject = "At other times, " + subject
+		subject = "Separately, " + subject
 	}
 	switch {
 	case !i.Unrecovered.IsZero():
 		return []string{subject + " occurred. No recovery is logged after " + a.Clock.At(i.Unrecovered) + "."}
 	case i.Longest() < time.Second:
-		return []string{subject + " ended."}
+		return []string{subject + " came and went."}
 	case i.Count == 1:
 		return []string{subject + " ended after " + textutil.Duration(i.Longest()) + "."}
 	default:
-		return []string{subject + " ended; the longest lasted " + textutil.Duration(i.Longest()) + "."}
+		return []string{subject + " came and went; the longest lasted " + textutil.Duration(i.Longest()) + "."}
 	}
 }
 

@@ -38,8 +38,8 @@ func TestEventNotes_CountPlannedRestarts(t *testing.T) {
 
 func TestInterruptionNote_IsApartFromFindings(t *testing.T) {
 	for want, found := range map[string][]diagnosis.Diagnosis{
-		"5 brief bursts of errors ended; the longest lasted 21s.":                 nil,
-		"At other times, 5 brief bursts of errors ended; the longest lasted 21s.": {{ID: "planned-restart"}},
+		"5 brief bursts of errors came and went; the longest lasted 21s.":             nil,
+		"Separately, 5 brief bursts of errors came and went; the longest lasted 21s.": {{ID: "planned-restart"}},
 	} {
 		r := &diagnosis.Result{Diagnoses: found, Interruptions: &diagnosis.Interruptions{Count: 5, LongestMS: 21_000}}
 		if got := new(Answer).interruptionNote(r)[0]; got != want {
@@ -53,7 +53,7 @@ func TestInterruptionNote_NamesTheOnlyMessage(t *testing.T) {
 		Signatures:    []diagnosis.Signature{{ID: "lost", Title: "Router disconnected"}},
 		Interruptions: &diagnosis.Interruptions{Count: 2, Signatures: []string{"lost"}},
 	}
-	if got := new(Answer).interruptionNote(r); len(got) != 1 || got[0] != `2 brief bursts of "Router disconnected" ended.` {
+	if got := new(Answer).interruptionNote(r); len(got) != 1 || got[0] != `2 brief bursts of "Router disconnected" came and went.` {
 		t.Errorf("got %q", got)
 	}
 }
