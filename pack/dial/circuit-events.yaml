@@ -477,9 +477,9 @@ diagnoses:
       - investigate: Look up the code and its remedy.
         command: zlog explain {dial.cause}
       - investigate: Add the logs from the controller, the terminating router and the hosting tunneler.
-        command: zlog dial {dial.service} *.log
+        command: zlog dial {dial.service} "${LOGS:?the path of these logs}" "${LOG_DIR:?a directory with the added logs}"
     confirm:
-      - command: zlog dial {dial.service|the service} events.json
+      - command: zlog dial {dial.service|the service} "${EVENTS:?a fresh event log}"
         expect: the latest circuits in a fresh event log still fail
     alternatives:
       - cause: Later circuits succeeded on another controller.

@@ -69,4 +69,4 @@ recipes:
       - do: >-
           Export each controller's log again into a new directory, `after/`, next to the old logs, and confirm that the
           finding is resolved.
-        command: zlog -o before.json *.log; zlog --after before.json after/
+        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/

@@ -854,8 +854,8 @@ recipes:
         if: {known: services}
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
         if: {known: files}
-      - confirm: Confirm that the error has stopped. Save this answer with `-o before.json`, and compare fresh logs with it.
-        command: zlog --after before.json *.log
+      - confirm: Confirm that the error has stopped. Export the logs again into a new directory, `after/`, and compare.
+        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
         if: {unknown: [cluster, services, files]}
 
   - id: recipe-find-past-cause # begins the plan of a resolved incident whose rule has nothing to investigate
