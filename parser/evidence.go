@@ -30,6 +30,7 @@ var errorWords = textutil.LazyRegexp(`(?i)\b(?:error|fatal|panic|failed to)\b`)
 // inspectEvidence returns the kind of evidence that a file holds, or "", and whether the file is a log nevertheless, as
 // a terminal session with log lines or error messages is.
 func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) {
+	isCut := len(head) == headBytes
 	head = ToUTF8(head)
 	if kind := supportKind(name, head); kind != "" {
 		return kind, false
@@ -40,6 +41,9 @@ func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) 
 	}
 	if kind == evidence.KindUnknownForm && evidence.KindByName(name) != "" {
 		return kind, false
+	}
+	if kind == evidence.KindAdvice && isCut { // half a row reads as an error, so the whole file decides
+		return kind, hasTimedRecord(other)
 	}
 	return kind, hasRecordWithin(other, len(other)) || errorWords().Match(other) ||
 		kind == evidence.KindConfig && head[0] != '{' && hasRecord(head)

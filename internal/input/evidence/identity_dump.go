@@ -37,7 +37,9 @@ const dumpContext = "Ziti Context:"
 
 // StartsDump reports whether a line of a log is the first of an identity dump. Apple's tunnel logs one when it stops.
 func StartsDump(line []byte) bool {
-	return bytes.HasPrefix(line, []byte("======= Application Info")) || bytes.HasPrefix(line, []byte(dumpContext))
+	line = bytes.TrimRight(line, "= \r") // a collector's prefix may precede the heading
+	return bytes.HasSuffix(line, []byte("======= Application Info")) ||
+		bytes.HasPrefix(line, []byte(dumpContext)) || bytes.HasSuffix(line, []byte(dumpContext))
 }
 
 func firstGroup(re *regexp.Regexp, text string) string {

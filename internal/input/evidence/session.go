@@ -74,29 +74,3 @@ func IsCLIOutput(line []byte) bool {
 	return bytes.HasPrefix(line, []byte("results: ")) && resultsLine().Match(line) ||
 		bytes.Contains(line, []byte(") Common Routers: ("))
 }
-
-// RowHider finds the rows of tables and of the policy advisor in a log that is too long for CutFromLog. The redactor
-// cannot tell which of their words are names. The zero value is ready to use.
-type RowHider struct{ inTable, inAdvice bool }
-
-// Hides reports whether the next line of the log is such a row. isRecord reports whether a line is a log record.
-func (h *RowHider) Hides(line []byte, isRecord func([]byte) bool) bool {
-	if !h.inTable && !h.inAdvice && (len(line) == 0 || line[0] == '{' || line[0] == '[') {
-		return false
-	}
-	hasPrefix := func(prefix string) bool { return bytes.HasPrefix(line, []byte(prefix)) }
-	isStatus := hasPrefix("OKAY : ") || hasPrefix("ERROR: ")
-	switch {
-	case slices.ContainsFunc(tableMarkers, hasPrefix):
-		h.inTable = !bytes.Contains(line, []byte("VOTER"))
-		return false
-	case isStatus && bytes.Contains(line, []byte(") -> ")),
-		len(line) < maxCommandBytes && bytes.Contains(line, []byte("policy-advisor")) && !isRecord(line):
-		h.inAdvice = true
-	case (h.inTable || h.inAdvice) && (hasPrefix("results: ") || isRecord(line)):
-		*h = RowHider{}
-	}
-	return h.inTable || h.inAdvice && isStatus
-}
-
-const maxCommandBytes = 300

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"net/netip"
 	"slices"
-	"strings"
 	"sync"
 	"unsafe"
 )
@@ -263,31 +262,4 @@ func (r *Redactor) appendBatchLine(dst []byte, t *batchLine, s string) []byte {
 		dst = append(dst, '\n')
 	}
 	return dst
-}
-
-// appendStreamLine appends the redacted line s, taking into account a PEM block or JSON key from the previous line.
-func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
-	if t.wrapped != nil {
-		r.learnWrappedSecret(s, t.wrapped)
-	}
-	if t.inPEM {
-		r.countReplacement(Secret)
-		if dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...); s == "" {
-			return dst
-		}
-	}
-	if w := t.wrapped; w != nil {
-		s = s[:w.from] + r.replaceValue(Secret, s[w.from:w.to]) + s[w.to:]
-	}
-	if t.afterSecretName {
-		s = r.redactVariableValue(s)
-	}
-	if t.pendingKey != "" { // the previous line ended in a key such as "password":
-		key := `"` + t.pendingKey + `":`
-		value := strings.TrimLeft(s, " \t")
-		if redacted, ok := strings.CutPrefix(string(r.appendRedacted(nil, key+value)), key); ok {
-			return append(append(dst, s[:len(s)-len(value)]...), redacted...)
-		}
-	}
-	return r.appendRedacted(dst, r.redactIndentedName(r.redactPEM(s)))
 }

@@ -39,6 +39,12 @@ patterns:
   - {class: host, regex: 'Hostname: +([\w.\-]+)/'}
   - {class: host, regex: 'Hostname: +[\w.\-]+/([\w.\-]+)'}
   - {class: word, regex: '\] claims(\{ .*\})'}
+  # The ziti CLI: a login, a filter, a row of the policy advisor, and a service's config.
+  - {class: user, regex: ' login (?:[^|;&"]* )?(?:-u|--username)[ =]+["'']?(\w[\w.@\-]*)'}
+  - {class: name, regex: '[''" .(]name (?:=|!=|i?contains) \\?"([^"\\$<]+)'}
+  - {class: identity, regex: '(?:OKAY |ERROR): ([^:]+?) \(\d+\) -> '}
+  - {class: service, regex: '\) -> (.+?) \(\d+\) Common Routers'}
+  - {class: host, regex: '"address(?:es)?\\*": [\[ ]*\\*"((?:[\w\-]+\.)+[a-z]+)\\*"'}
 allow:
   # These identify no one, and a diagnosis may depend on them. OpenZiti's packages create the users and the chain.
   values: [admin, localhost, 127.0.0.1, 0.0.0.0, "::1", "::", 255.255.255.255,

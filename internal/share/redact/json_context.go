@@ -72,9 +72,14 @@ var indentedNamePattern = newLazyRegexp(`^\s+"name": +"((?:[^"\\]|\\.)+)",?\s*$`
 
 // redactIndentedName replaces the name if line matches indentedNamePattern, or the MAC address if it is a list item.
 func (r *Redactor) redactIndentedName(line string) string {
-	if r.mode < Standard || line == "" || line[0] > ' ' {
+	at := indentationStart(line)
+	if r.mode < Standard || at < 0 {
 		return line
 	}
+	if at > 0 {
+		return line[:at] + r.redactIndentedName(line[at:])
+	}
+	line = r.replaceMatches(line, listedHostPattern, r.redactHost)
 	item := strings.Trim(line, " \t\r,")
 	if alias, ok := r.redactListedMAC(item); ok {
 		return strings.Replace(line, item, alias, 1)

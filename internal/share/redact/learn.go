@@ -21,7 +21,7 @@ func (r *Redactor) learnLine(t *batchLine, s string) {
 	if t.verbatim {
 		return
 	}
-	if r.plain || t.inPEM || t.pendingKey != "" || t.afterSecretName || t.wrapped != nil {
+	if r.plain || t.dependsOnPrevious() {
 		r.out = r.appendStreamLine(r.out[:0], t, s)
 		return
 	}

@@ -89,7 +89,8 @@ func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
 	lastField := strings.LastIndexByte(first, ' ') + 1
 	lastWord := first[strings.LastIndexFunc(first, isNotLetter)+1:]
 	firstWord := second[:lettersEnd(second, 0)]
-	inKey := lastWord != "" && firstWord != "" && (r.isCommonWord(lastWord+firstWord) ||
+	isWholeKey := secretClass(lowerASCII(firstWord)) == Secret && r.isCommonWord(firstWord)
+	inKey := lastWord != "" && firstWord != "" && !isWholeKey && (r.isCommonWord(lastWord+firstWord) ||
 		len(lastWord) < len("token") && secretClass(lowerASCII(lastWord+firstWord)) == Secret)
 	if piece := second[:tokenEnd(second)]; piece != "" && !inKey && !r.mayBePiece(piece) ||
 		r.isAlias(first[tokenStart(first):]) {
@@ -120,18 +121,10 @@ func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
 
 // listSecrets returns the secrets in s, without learning them.
 func (r *Redactor) listSecrets(s string) []string {
-	if r.prober == nil {
-		r.prober = r.newWorker(true)
-		r.prober.learning, r.prober.current = true, nil
-	}
-	table := r.prober.aliases
-	clear(table.positions)
-	table.entries = table.entries[:0]
-	r.prober.redactSecretsOnly(s)
 	var secrets []string
-	for i := range table.entries {
-		if table.entries[i].class == Secret {
-			secrets = append(secrets, table.entries[i].text)
+	for _, v := range r.probe(func(p *Redactor) { p.redactSecretsOnly(s) }) {
+		if v.class == Secret {
+			secrets = append(secrets, v.text)
 		}
 	}
 	return secrets

@@ -1,0 +1,126 @@
+package redact
+
+import (
+	"slices"
+	"strings"
+)
+
+// dependsOnPrevious reports whether the previous line changes how a line is redacted.
+func (t *batchLine) dependsOnPrevious() bool {
+	return t.inPEM || t.pendingKey != "" || t.afterSecretName || t.wrapped != nil
+}
+
+// appendStreamLine appends the redacted line s. The previous line can add to what is replaced, but never takes from it:
+// what looks like the rest of its secret may be the key that marks another value, as in "Token: 5b0e7a52".
+func (r *Redactor) appendStreamLine(dst []byte, t *batchLine, s string) []byte {
+	if !t.dependsOnPrevious() {
+		return r.appendLineAlone(dst, s)
+	}
+	own := slices.Clone(r.probe(func(p *Redactor) { p.appendLineAlone(nil, s) }))
+	slices.SortStableFunc(own, func(a, b aliasEntry) int { return len(b.text) - len(a.text) })
+	if len(own) > maxOwnValues {
+		return append(dst, r.replaceValue(Secret, s)...)
+	}
+	out := string(r.appendContinuedLine(nil, t, s, own))
+	for _, v := range own {
+		if v.alias != "" && v.class != IP { // an address needs no key, and another's alias may be spelled like it
+			out = r.replaceWord(out, v.class, v.text)
+		}
+	}
+	return append(dst, out...)
+}
+
+// maxOwnValues bounds the searches in one continued line. A line with more private values is replaced as a whole.
+const maxOwnValues = 256
+
+func (r *Redactor) appendLineAlone(dst []byte, s string) []byte {
+	return r.appendRedacted(dst, r.redactIndentedName(r.redactPEM(s)))
+}
+
+// appendContinuedLine appends the redacted line s, which continues a secret or follows a key. own holds the private
+// values that s has alone.
+func (r *Redactor) appendContinuedLine(dst []byte, t *batchLine, s string, own []aliasEntry) []byte {
+	if t.wrapped != nil {
+		r.learnWrappedSecret(s, t.wrapped)
+	}
+	if t.inPEM {
+		r.countReplacement(Secret)
+		if dst = append(dst, r.aliases.aliasFor(Secret, "PEM block")...); s == "" {
+			return dst
+		}
+	}
+	if w := t.wrapped; w != nil {
+		s = r.replaceWrappedSecret(s, w, own)
+	}
+	if t.afterSecretName {
+		s = r.redactVariableValue(s)
+	}
+	if t.pendingKey != "" { // the previous line ended in a key such as "password":
+		key := `"` + t.pendingKey + `":`
+		value := strings.TrimLeft(s, " \t")
+		if redacted, ok := strings.CutPrefix(string(r.appendRedacted(nil, key+value)), key); ok {
+			return append(append(dst, s[:len(s)-len(value)]...), redacted...)
+		}
+	}
+	return r.appendLineAlone(dst, s)
+}
+
+// replaceWrappedSecret replaces w in s, and the line's own secrets, which may be unrecognizable without that text.
+func (r *Redactor) replaceWrappedSecret(s string, w *wrappedSecret, own []aliasEntry) string {
+	to := endOfValueAt(s, w.to, own)
+	isTransformed := func(v aliasEntry) bool { return v.class == Secret && !strings.Contains(s, v.text) }
+	if slices.ContainsFunc(own, isTransformed) { // it was decoded or has another inside, so its end is unknown
+		to = len(s)
+	}
+	head, rest := s[:w.from]+r.replaceValue(Secret, s[w.from:to]), s[to:]
+	for _, v := range own {
+		if v.class == Secret {
+			rest = r.replaceWord(rest, Secret, v.text)
+		}
+	}
+	return head + rest
+}
+
+// endOfValueAt returns the end of the value that offset at would split, or at if there is none.
+func endOfValueAt(s string, at int, values []aliasEntry) int {
+	for _, v := range values {
+		start := max(0, at-len(v.text)+1)
+		if i := strings.Index(s[start:], v.text); i >= 0 && start+i < at {
+			return start + i + len(v.text)
+		}
+	}
+	return at
+}
+
+// replaceWord replaces value wherever it appears in s other than within a longer word or an alias.
+func (r *Redactor) replaceWord(s string, c Class, value string) string {
+	sp := splicer{src: s}
+	for to := 0; value != ""; {
+		i := strings.Index(s[to:], value)
+		if i < 0 {
+			break
+		}
+		from := to + i
+		to = from + len(value)
+		joins := func(i int) bool { return i >= 0 && i < len(s) && (isWordByte(s[i]) || s[i] == '-') }
+		afterFlag := from >= 2 && s[from-2] == '-' && !joins(from-3) // -pPASSWORD
+		if (afterFlag || !joins(from-1)) && !joins(to) {
+			sp.replace(from, to, r.replaceValue(c, value))
+		}
+	}
+	return sp.finish()
+}
+
+// probe returns the values that redact finds, without learning them. They are valid until the next call.
+func (r *Redactor) probe(redact func(*Redactor)) []aliasEntry {
+	if r.prober == nil {
+		r.prober = r.newWorker(true)
+		r.prober.learning, r.prober.current = true, nil
+	}
+	table := r.prober.aliases
+	clear(table.positions)
+	clear(r.prober.prefixCache)
+	table.entries = table.entries[:0]
+	redact(r.prober)
+	return table.entries
+}
