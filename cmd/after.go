@@ -3,6 +3,7 @@ package cmd
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -76,6 +77,9 @@ func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
 	}
 	if r.Schema != diagnosis.Schema {
 		return nil, fmt.Errorf("not a zlog report: schema %q, want %q", r.Schema, diagnosis.Schema)
+	}
+	if readNothing(r) {
+		return nil, errors.New("the run that wrote it read no log records; save it again from the earlier logs")
 	}
 	return r, nil
 }

@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"zlog/internal/report/summary"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
+	"zlog/rules"
 )
 
 const (
@@ -42,11 +44,8 @@ func (e *env) printLegend(r *redact.Redactor, res *diagnosis.Result, mapFile str
 		fmt.Fprintln(e.err, "To translate replies later, run this command again with --map aliases.json.")
 		return
 	}
-	if strings.ContainsAny(mapFile, " '\"$&;()") {
-		mapFile = "'" + strings.ReplaceAll(mapFile, "'", `'\''`) + "'"
-	}
 	fmt.Fprintf(e.err, "Keep the map private. To restore the names in a reply, paste it into:\n"+
-		"  zlog redact --restore --map %s\n", textutil.Escape(mapFile))
+		"  zlog redact --restore --map %s\n", cmp.Or(rules.ShellQuote(mapFile), "FILE"))
 }
 
 // answerText returns the sentences and commands that a report opens with.

@@ -96,6 +96,9 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 		!slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.Error == "" || s.Lines > 0 }) {
 		return errors.New("bundle: none of the input could be read, so no bundle was written")
 	}
+	if err := e.guardSavedOutput(output{file: bf.file}); err != nil {
+		return err
+	}
 	shared.Page.CreatedAt = opts.Time
 	opts.Analyzer.Limits = in.limits // with the calendar and time zone of the analysis
 	ctx, meter := e.showPhases(c.Context(), "redacting logs")

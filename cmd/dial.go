@@ -67,6 +67,8 @@ func dialCommand(e *env) *cobra.Command {
 			return err
 		}
 		e.warnUnobserved(o.Result)
+		e.input = newGivenInput(cc, in, args)
+		o.Result = e.input.fillSteps(o.Result)
 		if service == "" {
 			return e.listDials(outs, o, in.node)
 		}

@@ -141,6 +141,7 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 		return err
 	}
 	e.exitCode = exitCodeForReadErrors(o)
+	o.Result = e.input.fillSteps(o.Result)
 	var found []*diagnosis.Diagnosis
 	for _, list := range [][]diagnosis.Diagnosis{o.Result.Diagnoses, o.Result.Inconclusive} {
 		for i := range list {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -86,6 +87,7 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 		shown = clusters
 	}
 	e.exitCode = fleetExitCode(shown, limit)
+	e.readNothing = !slices.ContainsFunc(clusters, func(c fleet.Cluster) bool { return c.Error == "" || c.Fetched > 0 })
 	err = e.writeOutputs(outs, func(format string) error {
 		switch {
 		case format == "json":

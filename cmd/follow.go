@@ -79,6 +79,7 @@ func (e *env) runFollow(
 
 	outcome, printErr := session.Run(ctx)
 	e.exitCode = exitCode(outcome, limit)
+	e.input, e.readNothing = newGivenInput(c, in, paths), readNothing(outcome.Result)
 	if ctx.Err() != nil && isTTY(e.out) {
 		fmt.Fprintln(e.out) // end the line on which the terminal echoed ^C
 	}

@@ -49,6 +49,8 @@ type env struct {
 	inProcess         bool     // the arguments come from an MCP client, and must not select files
 	reportShowsErrors bool     // the text report goes to the same place as standard error
 	args              []string // the command-line arguments as given
+	input             givenInput
+	readNothing       bool // the analysis had nothing to work with
 
 	// versionIfEmpty is set for a lone -v, which means --verbose if logs are piped in and --version otherwise.
 	versionIfEmpty bool

@@ -45,7 +45,7 @@ func (e *env) diagnoseBundles(c *cobra.Command, in *inputFlags, paths []string, 
 		if err != nil {
 			return fmt.Errorf("%s: %w", p, err)
 		}
-		rows = append(rows, report.Ticket{Name: filepath.Base(filepath.Clean(p)), Result: o.Result})
+		rows = append(rows, report.Ticket{Name: filepath.Base(filepath.Clean(p)), Result: e.input.fillSteps(o.Result)})
 		if code := exitCode(o, limit); e.exitCode == exitOK || code == exitFound {
 			e.exitCode = code
 		}

@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -199,7 +200,8 @@ func (o *outputBuffer) escaped() []byte {
 // writeOutputs calls render for each output with e.out redirected to a buffer, then writes the buffer to its
 // destination. Files are written atomically.
 func (e *env) writeOutputs(outs []output, render func(format string) error) error {
-	return e.writeOutputsWithAdvice(outs, "zlog redact PATH... -o DIR, then this command on DIR", render)
+	advice := "zlog redact " + cmp.Or(e.input.paths, "PATH...") + " -o DIR, then this command on DIR"
+	return e.writeOutputsWithAdvice(outs, advice, render)
 }
 
 // writeOutputsWithAdvice is writeOutputs. If the command read logs, it also warns that the files are not redacted, and
@@ -235,6 +237,9 @@ func (e *env) writeOutput(o output, render func(format string) error) error {
 	case err != nil:
 		return err
 	case o.file != "":
+		if err := e.guardSavedOutput(o); err != nil {
+			return err
+		}
 		return e.confirmWritten(o.file, fileio.WriteFile(o.file, c.Bytes()))
 	case o.format == "text":
 		return e.showText(c.escaped())
@@ -292,7 +297,9 @@ func (e *env) writeReports(outs []output, r *diagnosis.Result) error {
 	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
-	return e.writeOutputsWithAdvice(outs, "zlog report PATH... -o FILE", func(format string) error {
+	r = e.input.fillSteps(r)
+	advice := "zlog report " + cmp.Or(e.input.arguments, "PATH...") + " -o FILE"
+	return e.writeOutputsWithAdvice(outs, advice, func(format string) error {
 		if err := reportWriters[format](e.out, report.Page{Result: r}, e.textOptions()); err != nil {
 			return fmt.Errorf("-o %s: %w", format, err)
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/parser"
 )
@@ -116,4 +117,24 @@ func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 // isOwnReport reports whether a source is a report that zlog wrote. Redacted copies of logs are not reports.
 func isOwnReport(s *parser.Source) bool {
 	return s.Name != "-" && !s.FoundInDirectory() && parser.IsOwnOutput(fileio.Head(s.Name))
+}
+
+// readNothing reports whether r comes from a run without any log record or evidence to assess.
+func readNothing(r *diagnosis.Result) bool {
+	if r.Verdict != diagnosis.NotAssessable || len(r.Diagnoses)+len(r.Inconclusive) > 0 {
+		return false
+	}
+	wasUsed := func(s diagnosis.Source) bool { return s.Events > 0 || s.Evidence && s.Error == "" && s.Lines > 0 }
+	return r.Reason == diagnosis.EmptyRange || !slices.ContainsFunc(r.Sources, wasUsed)
+}
+
+// guardSavedOutput returns an error if a run that read nothing would replace a saved file. Metrics are exempt, because
+// stale ones would hide the failure from monitoring.
+func (e *env) guardSavedOutput(o output) error {
+	isSaved := func(f outputFile) bool { return f.file == o.file && f.info.Size() > 0 }
+	if !e.readNothing || o.format == "prometheus" || !slices.ContainsFunc(e.outputFiles, isSaved) {
+		return nil
+	}
+	return fmt.Errorf("no log records were read, so %s was not replaced; check the input and any time range",
+		textutil.Escape(o.file))
 }

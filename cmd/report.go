@@ -113,7 +113,12 @@ func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[
 	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
+	var kept []error
 	for _, o := range outs {
+		if err := e.guardSavedOutput(o); err != nil {
+			kept = append(kept, err)
+			continue
+		}
 		var b bytes.Buffer
 		err := render[o.format](&b)
 		switch {
@@ -130,5 +135,5 @@ func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[
 			return err
 		}
 	}
-	return nil
+	return errors.Join(kept...)
 }

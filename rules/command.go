@@ -26,9 +26,9 @@ func FillCommand(command string, value ValueFunc) string {
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
 		switch v := value.First(m[1]); {
 		case v == "" || v[0] == '-' && !insideWord(b.String()) || !hasExpectedForm(v, m[1], command[:at[0]]):
-		case quote == 0 && shellQuote(v) != "":
+		case quote == 0 && ShellQuote(v) != "":
 			suffix := wordSuffix().FindString(command[last:])
-			b.WriteString(shellQuote(v + suffix))
+			b.WriteString(ShellQuote(v + suffix))
 			last += len(suffix)
 			continue
 		case quote != 0 && safeInQuotes(v, command):

@@ -88,9 +88,9 @@ const (
 	doubleQuotes = `"“”„`
 )
 
-// shellQuote returns v as one word that a POSIX shell and PowerShell both take literally, or "" if there is none. The
+// ShellQuote returns v as one word that a POSIX shell and PowerShell both take literally, or "" if there is none. The
 // logs do not always show which shell will run a command, and the two share no way to escape a character.
-func shellQuote(v string) string {
+func ShellQuote(v string) string {
 	switch {
 	case safeWord().MatchString(v):
 		return v

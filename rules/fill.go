@@ -80,7 +80,7 @@ func Fill(text string, value ValueFunc) string {
 		rest, before = after, before+skipped
 		v := value.First(name)
 		if strings.Count(before, "`")%2 == 1 && strings.Contains(before[strings.LastIndexByte(before, '`'):], " ") {
-			v = shellQuote(v)
+			v = ShellQuote(v)
 		}
 		return cmp.Or(v, fallbackText(name, words))
 	}))

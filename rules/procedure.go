@@ -34,7 +34,7 @@ type Target struct {
 func (t Target) flags() string {
 	var b strings.Builder
 	for _, flag := range (Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.ID()}}) {
-		if word := shellQuote(flag.Value); word != "" {
+		if word := ShellQuote(flag.Value); word != "" {
 			b.WriteString(" --" + flag.Name + " " + word)
 		}
 	}

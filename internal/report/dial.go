@@ -283,7 +283,7 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 	}
 	if slices.ContainsFunc(services, diagnosis.DialSummary.NeedsAttention) {
 		p.blank()
-		p.wrapped(indentBy(0), `Run "zlog dial SERVICE PATH..." for the cause and next steps.`, dim)
+		p.wrapped(indentBy(0), `For the cause and next steps, add the name of a service after "zlog dial".`, dim)
 	}
 	if len(services) == 0 {
 		p.headline(summary.StatusInconclusive, noDialsHeadline, "")

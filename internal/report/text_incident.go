@@ -47,7 +47,7 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 	t.sections(summary.MissingData(t.r))
 	t.writeSources(maxIncidentSources)
 	t.blank()
-	t.wrapped(indentBy(0), "For all evidence and messages, run zlog PATH... --finding 1 --verbose.", dim)
+	t.wrapped(indentBy(0), "Add --finding 1 for all evidence and messages.", dim)
 }
 
 // representativeEvidence returns a few lines of all: those of the default answer, and then the first of each other

@@ -1,0 +1,71 @@
+package cmd
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// savedDemo returns a new directory with the given name and the sample logs.
+func savedDemo(t *testing.T, name string) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), name)
+	if _, errOut, code := zlog(t, "", "demo", "--save", dir); code != exitOK {
+		t.Fatal(errOut)
+	}
+	return dir
+}
+
+func TestGivenInput_StepsNameIt(t *testing.T) {
+	t.Parallel()
+	dir := savedDemo(t, "quokka; logs")
+	first := filepath.Join(dir, "ctrl1.log")
+	second, err := os.ReadFile(filepath.Join(dir, "ctrl2.log"))
+	must(t, err)
+	for want, args := range map[string][]string{
+		"'" + dir + "'":            {dir},
+		"'" + dir + "' --zone UTC": {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
+		"'" + first + "' -":        {first, "-"},
+		`"${LOGS:?}"`:              {savedDemo(t, "it's $HOME")},
+	} {
+		if out, _, _ := zlog(t, string(second), args...); !strings.Contains(out, "zlog -o before.json "+want+";") {
+			t.Errorf("%q: no step reads %s:\n%s", args, want, out)
+		}
+	}
+	out, _, _ := zlog(t, "", "report", dir, "-o", "json")
+	if strings.Contains(out, "quokka") || !strings.Contains(out, "${LOGS:?") {
+		t.Errorf("a redacted report must have a variable in place of the path:\n%s", out)
+	}
+}
+
+func TestReadNothing_KeepsSavedFiles(t *testing.T) {
+	t.Parallel()
+	const saved = "saved earlier"
+	logs, dir := savedDemo(t, "logs"), t.TempDir()
+	for _, input := range [][]string{{filepath.Join(dir, "*.log")}, {"-"}, {logs, "--since", "2099-01-01"}} {
+		for _, c := range [][2]string{
+			{"diagnose", "a.json"}, {"report", "a.html"}, {"bundle", "a.zip"}, {"timeline", "a.svg"},
+			{"diagnose", "a.prom"},
+		} {
+			file := filepath.Join(dir, c[1])
+			must(t, os.WriteFile(file, []byte(saved), 0o600))
+			_, errOut, code := zlog(t, "", append([]string{c[0], "-o", file}, input...)...)
+			got, err := os.ReadFile(file)
+			must(t, err)
+			if kept := string(got) == saved; code != exitError || kept == (c[1] == "a.prom") {
+				t.Errorf("%s %s: exit status %d, kept %t: %s", c, input, code, kept, errOut)
+			}
+		}
+	}
+}
+
+func TestReadNothing_AfterRejectsItsReport(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "before.json")
+	zlog(t, "not a log\n", "-o", file)
+	_, errOut, code := zlog(t, "", "--after", file, savedDemo(t, "logs"))
+	if code != exitError || !strings.Contains(errOut, "read no log records") {
+		t.Errorf("exit status %d: %s", code, errOut)
+	}
+}
