@@ -46,6 +46,8 @@ type briefSection struct {
 	total   int  // number of items that exist
 	items   []string
 	shown   []bool
+	// ifOmitted replaces the count of the items that do not fit.
+	ifOmitted string
 }
 
 // Write writes b as Markdown of at most size bytes. size must be at least MinBriefSize.
@@ -202,7 +204,9 @@ func (s *briefSection) render() string {
 	} else if body.Len() > 0 {
 		m.printf("%s\n\n", strings.TrimRight(body.String(), "\n"))
 	}
-	if omitted > 0 {
+	if omitted > 0 && s.ifOmitted != "" {
+		m.printf("%s\n\n", s.ifOmitted)
+	} else if omitted > 0 {
 		m.printf("Left out for space: %s.\n\n", textutil.Thousands(omitted))
 	}
 	return m.b.String()

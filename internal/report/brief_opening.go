@@ -59,15 +59,17 @@ func briefWorking(d *diagnosis.Diagnosis, services []string) []string {
 
 // briefSteps returns the steps of the default answer, each with its warning.
 func briefSteps(a *summary.Answer) *briefSection {
-	s := &briefSection{percent: 10}
+	s := &briefSection{percent: 10, ifOmitted: "The steps do not fit here. Run zlog with `--verbose` to see them."}
 	if a.Finding == nil {
 		return s
 	}
 	s.heading = summary.StepsTitle(a.Finding)
+	m := &markdownBuilder{}
 	for i, item := range summary.StepItems(a.NextSteps()) {
-		m := &markdownBuilder{}
 		m.writeStep(fmt.Sprintf("%d. ", i+1), item)
-		s.items = append(s.items, m.b.String())
+	}
+	if m.b.Len() > 0 {
+		s.items = []string{m.b.String()} // one item, because half of a repair can do harm
 	}
 	return s
 }

@@ -10,24 +10,32 @@ import (
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
 const maxInlineSteps = 2
 
-// maxNextSteps is how many steps an answer shows, not counting those that restore the service or confirm the fix.
-const maxNextSteps = 3
+// longPlan is the number of steps after which the default answer has no room for optional ones.
+const longPlan = 3
 
-// NextSteps returns the steps of the default answer: the first of the plan, which go on until one of them acts, and its
-// confirmation.
+// NextSteps returns the steps of the default answer: every check, repair and confirmation. A long plan omits only
+// prevention, and the investigations on which no later step depends.
 func (a *Answer) NextSteps() (steps []diagnosis.Step) {
-	counted, acts := 0, false
-	for _, st := range a.Steps {
-		switch {
-		case st.Purpose == diagnosis.ToRestore || st.Purpose == diagnosis.ToConfirm:
-		case counted >= maxNextSteps && acts || counted >= 2*maxNextSteps:
+	length := 0
+	for i, st := range a.Steps {
+		if length >= longPlan && isOptional(st, a.Steps[i+1:]) {
 			continue
-		default:
-			counted, acts = counted+1, acts || !st.ReadOnly && !st.Purpose.Looks()
+		}
+		if st.Purpose != diagnosis.ToRestore {
+			length += max(1, st.Collapsed)
 		}
 		steps = append(steps, st)
 	}
 	return steps
+}
+
+// isOptional reports whether a repair is complete without st, given the steps after it.
+func isOptional(st diagnosis.Step, later []diagnosis.Step) bool {
+	if st.Purpose != diagnosis.ToInvestigate {
+		return st.Purpose == diagnosis.ToPrevent
+	}
+	mayRepair := func(s diagnosis.Step) bool { return s.Purpose == diagnosis.ToRepair || s.Purpose == "" }
+	return !slices.ContainsFunc(later, mayRepair)
 }
 
 // StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for
