@@ -37,8 +37,8 @@ signatures:
       - check: If the token is for a router, check whether that router is already enrolled and online.
         command: ziti edge list edge-routers 'name="{.name}"'
       - repair: If the router is offline and has no working certificate, re-enroll it.
-        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
-        warning: do not run this for a working router. It immediately revokes the router's certificate.
+        command: zlog rules show recipe-enrol-router
+        warning: do not do this for a working router. It immediately revokes the router's certificate.
         risky: true
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
@@ -67,13 +67,13 @@ signatures:
         command: '@show-clock'
         run-on: the device
         for: not enrollment-expired
-      - repair: Create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
+      - repair: For an identity, create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
         for: any
         risky: true
-      - repair: If the token is for a router, re-enroll the router instead.
-        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
-        warning: do not run this for an enrolled router. It immediately revokes the router's certificate.
+      - repair: If the token is for a router, re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: do not do this for an enrolled router. It immediately revokes the router's certificate.
         for: any
         risky: true
     see-also: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.

@@ -280,6 +280,15 @@ diagnoses:
           takes at least three voters in all.
         command: zlog rules show recipe-move-member
         if: {known: change.irreplaceable}
+      - repair: If the move was a mistake, restore the old address, restart the controller and stop here.
+        run-on: '{change.member}'
+        if: {known: change.leader, unknown: change.irreplaceable}
+      - repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
+        warning: >-
+          if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
+          addresses, then move one controller at a time.
+        if: {unknown: change.leader}
+      - recipe: recipe-agent
       - repair: Transfer leadership to another voter, because a leader cannot add itself again.
         command: '@cluster transfer-leadership'
         run-on: '{change.member}, as root'
@@ -294,14 +303,6 @@ diagnoses:
           voter: '{change.voter}'
           non-voter: '{change.non-voter}'
         if: {known: change.leader, unknown: change.irreplaceable}
-      - repair: If the move was a mistake, restore the old address instead.
-        run-on: '{change.member}'
-        if: {known: change.leader, unknown: change.irreplaceable}
-      - repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
-        warning: >-
-          if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
-          addresses, then move one controller at a time.
-        if: {unknown: change.leader}
       - recipe: recipe-move-member
         with:
           do: >-
@@ -313,7 +314,6 @@ diagnoses:
           voter: '{change.voter}'
           non-voter: '{change.non-voter}'
         if: {unknown: change.leader}
-      - recipe: recipe-agent
       - prevent: When you move a controller, add it again with its new address as soon as it has started.
         command: zlog rules show recipe-move-member
         for: resolved

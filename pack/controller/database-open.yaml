@@ -364,7 +364,12 @@ diagnoses:
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
-      - repair: Reset {node} and add it back. It gets the data from {node.alike-voters}, and keeps the older version.
+      - repair: >-
+          Choose a version. To keep {node}'s data, reinstall the newer version there, start it, upgrade
+          {node.alike-voters}, and skip the reset.
+        warning: the cluster is read-only from the start of {node} until every member runs the same version.
+        if: {known: node.alike-voters}
+      - repair: To keep the older version, reset {node} and add it back. It gets the data from {node.alike-voters}.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
@@ -372,9 +377,6 @@ diagnoses:
         if: {known: node.alike-voters}
         risky: true
         for: any
-      - repair: If you want the newer version instead, reinstall it on {node}, and then upgrade {node.alike-voters}.
-        warning: the cluster is read-only from the start of {node} until every member runs the same version.
-        if: {known: node.alike-voters}
       - repair: Reinstall the newer version, which preserves all data.
         run-on: '{node}'
         warning: a cluster is read-only while its members run different versions.

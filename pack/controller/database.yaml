@@ -20,18 +20,19 @@ signatures:
       - The controller is shutting down.
       - A snapshot restore failed, in which case this message repeats after `failed to restore snapshot`.
     steps:
-      - prevent: Make sure that the controller restarts automatically after it exits to load a snapshot.
-      - repair: If the messages continue, restart the controller.
-        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
       - check: In a cluster, check whether this member failed to restore a snapshot.
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
         run-on: the controller's host
+      - repair: If no restore failed and the messages continue, restart the controller.
+        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+        risky: true
       - repair: >-
           If a cluster member logged `failed to restore snapshot`, or a restart does not help it, reset it and rejoin
           it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
         risky: true
+      - prevent: Make sure that the controller restarts automatically after it exits to load a snapshot.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

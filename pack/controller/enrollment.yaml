@@ -430,11 +430,14 @@ signatures:
         check: read the `error` field.
     steps:
       - repair: Resolve the problem reported in the `error` field.
-      - repair: Confirm that you can access the router's host, then retry.
-        command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
+      - repair: "Confirm that you can access the router's host, then re-enroll the router:"
         warning: >-
           this invalidates the router's current certificate. The controller rejects its next connection until it
           enrolls with the new token.
+        risky: true
+        for: any
+      - recipe: recipe-enrol-router
+        with: {router: '{routerId}'}
         risky: true
         for: any
 

@@ -56,7 +56,7 @@ signatures:
         run-on: the leader, as root
         warning: writes fail for a few seconds.
         for: crc-mismatch
-      - investigate: Check the follower's log at the same timestamp.
+      - investigate: Check the follower's log at the same timestamp, and search it for `failed to restore snapshot`.
       - repair: Depending on the error, start the follower, free its disk space or fix the network.
         warning: >-
           do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.

@@ -27,7 +27,10 @@ signatures:
         for: cannot-take-snapshot
       - repair: Check the data directory with `df -h` and `ls -l`, and fix its space or permissions. Raft then retries.
         for: not database-not-open
-      - repair: If the message persists, restart the controller.
+      - check: Check whether this member failed to restore a snapshot.
+        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        run-on: the controller's host
+      - repair: If no restore failed and the message persists, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
@@ -92,7 +95,10 @@ signatures:
       - The controller has just logged a shutdown and already closed `raft.db`, which is harmless.
     steps:
       - repair: Free disk space or repair the volume.
-      - repair: Restart the controller.
+      - check: Check whether this member failed to restore a snapshot.
+        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        run-on: the controller's host
+      - repair: If no restore failed, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
       - check: If the errors continue on a healthy disk, check whether the log reports that `raft.db` is corrupt.
         command: '@log-last ziti-controller 50'
@@ -126,7 +132,10 @@ signatures:
         confirmed-by: [input/output error, read-only file system]
     steps:
       - repair: Free disk space or repair the volume.
-      - repair: Restart the controller.
+      - check: Check whether this member failed to restore a snapshot.
+        command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        run-on: the controller's host
+      - repair: If no restore failed, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
       - check: If the errors continue on a healthy disk, check whether the log reports that `raft.db` is corrupt.
         command: '@log-last ziti-controller 50'

@@ -112,24 +112,13 @@ signatures:
       - check: Check whether the router has connected.
         command: ziti fabric list routers 'id="{routerId}"'
       - repair: >-
-          If the router is still offline and the certificate is lost, create a re-enrollment JWT. The router keeps its
-          ID, policies and terminators.
-        command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
+          If the router is still offline and the certificate is lost, re-enroll the router, which keeps its ID, policies
+          and terminators:
         warning: this invalidates all of the router's earlier certificates.
         risky: true
-      - repair: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: the router's host
-      - repair: Enroll the router with the new JWT.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - repair: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
+      - recipe: recipe-enrol-router
+        with: {router: '{routerId}'}
+        risky: true
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
@@ -163,13 +152,16 @@ signatures:
           time.
         confirmed-by: [router enrollment incomplete]
     steps:
-      - repair: If that JWT is lost or expired, create a new one.
+      - repair: Back up the router's directory, including its certificates and key.
+        command: '@back-up-router'
+        run-on: the router's host
+      - repair: If the enrollment JWT is lost or expired, create a new one.
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
         warning: a wrong ID locks out a working router.
         risky: true
         for: any
-      - repair: Back up the router's directory, and enroll the router with the JWT.
-        command: '@back-up-router && @enroll-router {.jwt|the absolute path of the JWT}'
+      - repair: Enroll the router with the JWT.
+        command: '@enroll-router {.jwt|the absolute path of the JWT}'
         run-on: the router's host
         warning: >-
           this overwrites its certificates. In another working directory, it may spend the token on misplaced files.

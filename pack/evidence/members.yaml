@@ -18,7 +18,7 @@ diagnoses:
     remedy:
       - repair: "Back up the database."
         command: '@controller snapshot-db'
-        run-on: "{f.leader} and {f.other}, as root"
+        run-on: every controller of both clusters, as root
       - repair: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
         command: ziti edge list identities
         run-on: a host with the ziti CLI

@@ -545,6 +545,11 @@ signatures:
         check: the configuration has not changed.
     steps:
       - repair: >-
+          If the address is a mistake, set `advertise` to one that the certificate lists, start the router and stop
+          here.
+        run-on: the affected host
+        warning: that name must still resolve to this router, or the router will be unreachable.
+      - repair: >-
           If {advertised|the address} is correct, add it to `csr.sans` in the router's config: a name under `dns`, an IP
           address under `ip`.
         run-on: the affected host
@@ -555,11 +560,6 @@ signatures:
       - recipe: recipe-enrol-router
         risky: true
         for: any
-      - repair: >-
-          If the address is a mistake, set `advertise` to one that the certificate lists instead, and start the
-          router.
-        run-on: the affected host
-        warning: that name must still resolve to this router, or the router will be unreachable.
     see-also: >-
       In 1.5 and later, you can avoid re-enrolling: add the address to `csr.sans`, start the router with an old
       `advertise` value and `--extend`, wait for `{quote:router-renewed}`, then set the new value and restart it.

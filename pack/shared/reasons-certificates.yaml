@@ -205,6 +205,9 @@ reasons:
         command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
         for: tls-fails
+      - repair: If one of the SANs resolves to this server, configure the client to dial that name instead.
+        run-on: '{.at|the affected host}'
+        for: tls-fails
       - repair: >-
           If none of them resolves to this server, reissue the server's certificate with the dialed name. For a
           controller, see `zlog rules show recipe-controller-certificate`. For a router, add the name to
@@ -215,9 +218,6 @@ reasons:
           drops the server's connections.
         for: tls-fails
         risky: true
-      - repair: If one of the SANs does resolve to this server, configure the client to dial that name instead.
-        run-on: '{.at|the affected host}'
-        for: tls-fails
 
   - id: own-certificate-lacks-address
     summary: configured address is not in its own certificate's SANs

@@ -208,22 +208,24 @@ recipes:
         run-on: '{other|a healthy member}, as root'
         if: {unknown: [member, node.other-voters]}
       - do: >-
-          Add the controller, with `--voter=false` if it was a non-voter. The existing voters, {node.other-voters}, keep
-          quorum while it joins.
+          Add the controller, with `--voter=false` if it is meant to be a non-voter. The existing voters,
+          {node.other-voters}, keep quorum while it joins.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
         run-on: '{other|a healthy member}, as root'
         if: {known: node.other-voters, unknown: member}
       - do: Wait until the controller is listed as connected. It may exit once to load the data, and is then restarted.
         command: '@cluster list'
         run-on: '{other|a healthy member}, as root'
-      - do: Unless it was a non-voter, make the controller a voter by adding it again. Confirm that it is listed as one.
+      - do: >-
+          Make the controller a voter by adding it again, and confirm that it is listed as one. Skip this only if it is
+          meant to be a non-voter.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
         run-on: '{other|a healthy member}, as root'
         versions: '>=1.2.1'
         if: {unknown: [member, node.other-voters]}
       - do: >-
-          Unless it was a non-voter, make the controller a voter, and confirm that it is listed as one. This version
-          cannot promote a member, so the command removes it and adds it again.
+          Make the controller a voter, and confirm that it is listed as one. Skip this only if it is meant to be a
+          non-voter. This version cannot promote a member, so the command removes it and adds it again.
         command: '@cluster remove {id,node.id|its ID in the member list} && @cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
         run-on: '{other|a healthy member}, as root'
         warning: with two voters, writes fail whenever either is down.
@@ -277,11 +279,12 @@ recipes:
       - If the member is a voter, confirm that the other voters are running and are a majority without it.
       - Confirm that the member is running at the new address, and that its certificate's SANs include that address.
     steps:
+      # The moved member's own list marks no leader: a follower knows none, and ListMembers compares addresses.
       - do: >-
-          Confirm that another member leads. If {node|the controller} does, repeat the command with
-          `transfer-leadership` in place of `list`.
+          Confirm that a member other than {node|the moved controller} leads. If none does, run the command on
+          {node|the moved controller} with `transfer-leadership` in place of `list`, and check again.
         command: '@cluster list'
-        run-on: '{node|the affected host}, as root'
+        run-on: '{other|another member}, as root'
         warning: >-
           do not continue while {node|the controller} leads. It would remove itself from the cluster and shut down its
           Raft.
@@ -298,21 +301,22 @@ recipes:
       receives the current data from the leader. Anything that exists only on this controller will be lost.
     requires:
       - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` before 1.4) in the configuration.
-      - Note the controller's ID, address and voter status in step 1, because its removal takes them off the list.
-    prepare:
-      - do: Back up the database.
-        command: '@controller snapshot-db'
-        run-on: '{other|a healthy member}, as root'
-      - do: Back up the database.
-        command: '@controller snapshot-db'
-        run-on: '{node|the affected host}, as root'
     steps:
       - recipe: recipe-agent
       - do: >-
           Confirm that another member leads and that a majority of the other voters are connected. If
-          {node|the controller} leads, repeat the command with `transfer-leadership` in place of `list`.
+          {node|the controller} leads, repeat the command with `transfer-leadership` in place of `list`. Note its ID,
+          address and voter status, because its removal takes them off the list.
         command: '@cluster list'
         run-on: '{other|a healthy member}, as root'
+      - do: Back up the database.
+        command: '@controller snapshot-db'
+        run-on: '{other|a healthy member}, as root'
+        if: {unknown: backed-up}
+      - do: Back up the database if the controller is running.
+        command: '@controller snapshot-db'
+        run-on: '{node|the affected host}, as root'
+        if: {unknown: [backed-up, node.stopped]}
       - do: Remove {node|the controller} from the cluster.
         command: '@cluster remove {id,node.id|the listed ID}'
         run-on: '{other|a healthy member}, as root'

@@ -26,6 +26,16 @@ func MissingFlags(steps []Step) []string {
 	return flags
 }
 
+// AddFlags appends to a command those of some flags, each with its value, that it does not have yet.
+func AddFlags(command string, flags []string) string {
+	for _, flag := range flags {
+		if name, _, _ := strings.Cut(flag, " "); !strings.Contains(command, " "+name+" ") {
+			command += " " + flag
+		}
+	}
+	return command
+}
+
 // AskForBranch replaces each recipe that has MissingFlags by a reference that asks for them. addKnown, which may be
 // nil, adds to a reference the flags that are known.
 func AskForBranch(steps []Step, addKnown func(Step) Step) []Step {
@@ -34,11 +44,7 @@ func AskForBranch(steps []Step, addKnown func(Step) Step) []Step {
 		if len(missing) > 0 && addKnown != nil {
 			*reference = addKnown(*reference)
 		}
-		for _, flag := range missing {
-			if name, _, _ := strings.Cut(flag, " "); !strings.Contains(reference.Command, " "+name+" ") {
-				reference.Command += " " + flag
-			}
-		}
+		reference.Command = AddFlags(reference.Command, missing)
 		return len(missing) > 0
 	})
 }

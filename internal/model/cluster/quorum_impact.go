@@ -94,7 +94,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		return "The logs do not show whether this member is a voter, so check the member list first."
 	}
 	if at < 0 {
-		return "This member is not a voter."
+		return "The cluster's quorum is not affected."
 	}
 	if what == diagnosis.ImpactStop && (all == 1 || st.voters[at].state == voterDown) {
 		return "" // it is the only voter, or is already down

@@ -31,7 +31,7 @@ func TestQuorumRisks(t *testing.T) {
 		{"two are down", append(append(away, "unreachable@a 50s peer=ctrl2 address=b:1 why=refused", "unreachable@a 89s peer=ctrl2 address=b:1 why=refused"), three...),
 			[]diagnosis.Step{{Impact: remove, Member: "ctrl3"}}, []string{"Wait: the logs show that ctrl2 and ctrl3 are down, and no member can be removed without quorum."}},
 		{"one after the other", three, []diagnosis.Step{{Impact: remove, Member: "ctrl2"}, {Impact: stop, Member: "ctrl2"}, {Impact: empty, Member: "ctrl2"}, {Impact: stop, Member: "ctrl3"}},
-			[]string{"Quorum holds with 2 of 2 voters", "This member is not a voter.", "ctrl1 and ctrl3 have all of its changes", "This leaves 1 of 2 voters, so writes fail until the member is back."}},
+			[]string{"Quorum holds with 2 of 2 voters", "quorum is not affected", "ctrl1 and ctrl3 have all of its changes", "This leaves 1 of 2 voters, so writes fail until the member is back."}},
 		{"a pair", pair, []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"This leaves 1 of 2 voters, so writes fail"}},
 		{"remove one of a pair", pair, []diagnosis.Step{{Impact: remove, Member: "ctrl2"}}, []string{"Quorum holds with 1 of 1 voter"}},
 		{"the other of a pair is down", append([]string{"unreachable@a 50s peer=ctrl2 address=b:1 why=refused", "unreachable@a 89s peer=ctrl2 address=b:1 why=refused"}, pair[:5]...),

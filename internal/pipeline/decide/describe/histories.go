@@ -27,6 +27,13 @@ func describeSides(c *finding.Linked, keep string) string {
 	}
 	sides := slices.Concat([]string{keep}, foreign)
 	sentences = append(sentences, compareHistories(c, sides))
+	for _, name := range foreign {
+		if removal := h.Removal(name); removal != nil && removal.At.After(c.From.Time) {
+			sentences = append(sentences, fmt.Sprintf(
+				"%s was removed from the cluster at %s, but still has its own data.",
+				name, removal.At.UTC().Format(time.RFC3339)))
+		}
+	}
 	for _, name := range sides {
 		switch since := h.LeaderlessSince(name); {
 		case since.IsZero():

@@ -88,6 +88,9 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 			original = home.ForCrashed(original)
 		}
 		st, needed := home.WithToolFor(all, version).AdaptStep(original, version)
+		if !needed && original.Setup && home.ID() == "package" && a.hasAgentOfUnknownInstallation(all, about) {
+			st, needed = original, true
+		}
 		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
 			return withhold(out, st, home)
 		}
@@ -98,6 +101,18 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		}
 	}
 	return out
+}
+
+// hasAgentOfUnknownInstallation reports whether a step calls the agent of a node whose installation is unknown. That
+// command is not adapted, so it needs the setup step even if the commands for the affected node do not.
+func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about []string) bool {
+	return slices.ContainsFunc(all, func(st diagnosis.Step) bool {
+		if !strings.Contains(st.Command, "ziti agent ") {
+			return false
+		}
+		home, _ := a.targetInstallation(commandsOnHost(st, all), st.Machine, about)
+		return home.ID() == ""
+	})
 }
 
 // isLeftCrashed reports whether a step is for a node that has crashed, and no earlier step may have stopped it.

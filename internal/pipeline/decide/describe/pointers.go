@@ -29,6 +29,11 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 			})
 		}
 	}
+	// Without all its flags, the command would print only a request for them.
+	if m := recipePointer().FindStringSubmatch(st.Command); m != nil && a.set.Recipe(m[1]) != nil {
+		procedure := a.set.Procedure(a.set.Recipe(m[1]), rules.Target{})
+		st.Command = diagnosis.AddFlags(st.Command, diagnosis.MissingFlags(procedure.Steps))
+	}
 	return st
 }
 

@@ -20,11 +20,7 @@ func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc 
 	}
 	return func(name string) string {
 		if name == "stopped-voters" {
-			stopped := h.StoppedVoters(c.Nodes)
-			if len(stopped) > 1 {
-				return "each of " + textutil.And(stopped)
-			}
-			return strings.Join(stopped, "")
+			return eachOf(h.StoppedVoters(c.Nodes))
 		}
 		dot := strings.LastIndexByte(name, '.')
 		if v := value(name); v != "" || dot <= 0 {
@@ -37,10 +33,35 @@ func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc 
 			return ""
 		case property == "earlier-writes":
 			return h.WritesBefore(controller, cmp.Or(h.JoinedAt(c.Nodes), c.From.Time))
+		case property == "other-foreign":
+			return eachOf(otherForeign(c, controller, value))
+		case property == "stopped-foreign":
+			isRunning := func(name string) bool { return h.Property(name, "stopped") == "" }
+			return eachOf(slices.DeleteFunc(otherForeign(c, controller, value), isRunning))
 		default:
 			return h.Property(controller, property)
 		}
 	}
+}
+
+// eachOf names the hosts of a step that must be done on all of them.
+func eachOf(names []string) string {
+	if len(names) > 1 {
+		return "each of " + textutil.And(names)
+	}
+	return strings.Join(names, "")
+}
+
+// otherForeign returns the controllers, besides first, that must be reset to keep the data that the rule of c keeps.
+func otherForeign(c *finding.Linked, first string, value rules.ValueFunc) []string {
+	if c.Rule == nil {
+		return nil
+	}
+	h, keep := c.Scope.History, rules.Substitute(c.Rule.Keeps, value.First)
+	if keep == "" {
+		return nil
+	}
+	return slices.DeleteFunc(h.ForeignTo(keep), func(name string) bool { return name == h.Controller(first).Name })
 }
 
 // procedure returns the steps of a diagnosis rule for the versions and the installation of the nodes of c.
