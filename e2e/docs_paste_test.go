@@ -86,7 +86,7 @@ func pasteIntoShell(t *testing.T, blocks []string) []string {
 	shell.Dir = clone
 	shell.Env = []string{
 		"PATH=" + bin + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "TMPDIR=" + t.TempDir(), "LANG=C.UTF-8",
-		"RESULTS=" + results, rootEnv + "=" + os.Getenv(rootEnv),
+		"RESULTS=" + results, rootEnv + "=" + os.Getenv(rootEnv), cacheEnv + "=" + os.Getenv(cacheEnv),
 	}
 	early, err := shell.CombinedOutput()
 	var outputs []string

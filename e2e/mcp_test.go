@@ -51,14 +51,12 @@ type mcpRecord struct {
 	Line               int
 }
 
-func buildZlog(t testing.TB) string {
+// zlogPath returns the program that TestMain has put on the PATH as zlog.
+func zlogPath(t testing.TB) string {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("builds the binary")
-	}
-	bin := filepath.Join(t.TempDir(), "zlog")
-	if out, err := exec.Command("go", "build", "-o", bin, ".").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+	bin, err := exec.LookPath("zlog")
+	if err != nil {
+		t.Fatal(err)
 	}
 	return bin
 }
@@ -113,7 +111,7 @@ func (a *assistant) cpuSeconds() float64 {
 
 func TestMCP(t *testing.T) {
 	t.Parallel()
-	bin := buildZlog(t)
+	bin := zlogPath(t)
 	for name, test := range map[string]func(*testing.T, string){
 		"investigation": testMCPInvestigation, "dial": testMCPDial, "bad requests": testMCPBadRequests,
 		"planted secrets": testMCPPlantedSecrets, "search": testMCPSearch, "references": testMCPReferences, "names": testMCPNames,
@@ -340,7 +338,7 @@ func BenchmarkMCP(b *testing.B) {
 	if err := errors.Join(w.Flush(), f.Close()); err != nil {
 		b.Fatal(err)
 	}
-	a, start := connect(b, buildZlog(b), name), time.Now()
+	a, start := connect(b, zlogPath(b), name), time.Now()
 	a.call("diagnose", `{}`)
 	b.Logf("loaded %d lines in %v, using %.1f CPU seconds", lines, time.Since(start), a.cpuSeconds())
 	for _, c := range [][3]string{

@@ -72,7 +72,7 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 
 func TestFindings_SameFromMCP(t *testing.T) {
 	t.Parallel()
-	bin := buildZlog(t)
+	bin := zlogPath(t)
 	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := diagnoseJSON(t, "", logsIn(t, dir)...)

@@ -2,6 +2,7 @@ package builtin
 
 import (
 	"bytes"
+	"io/fs"
 	"os"
 	"testing"
 	"testing/fstest"
@@ -28,9 +29,9 @@ func TestCompile_RoundTrip(t *testing.T) {
 	}
 }
 
-func TestLoad_CompiledFileIsOnlyACache(t *testing.T) {
-	file := func(title string) *fstest.MapFile {
-		return &fstest.MapFile{Data: []byte(`version: 1
+// packWithTitle returns a pack of one signature.
+func packWithTitle(title string) fstest.MapFS {
+	text := `version: 1
 signatures:
   - id: peer-lost
     title: ` + title + `
@@ -38,28 +39,34 @@ signatures:
     severity: warning
     when: [{msg: the peer is lost}]
     samples: {match: [level=warning msg="the peer is lost"], other: [level=info msg="the peer is back"]}
-`)}
+`
+	return fstest.MapFS{"rules.yaml": {Data: []byte("version: 1\n")}, "pack/mesh/peers.yaml": {Data: []byte(text)}}
+}
+
+// checkTitle loads a pack from packWithTitle and checks the title of its signature.
+func checkTitle(t *testing.T, fsys fs.FS, want string) {
+	t.Helper()
+	set, err := Load(fsys, nil)
+	if err != nil {
+		t.Fatal(err)
 	}
-	fsys := fstest.MapFS{"rules.yaml": {Data: []byte("version: 1\n")}, "pack/mesh/peers.yaml": file("Before")}
-	check := func(state, want string) {
-		t.Helper()
-		set, err := Load(fsys, nil)
-		if err != nil {
-			t.Fatalf("%s: %v", state, err)
-		}
-		if got := set.Signature("peer-lost").Title; got != want {
-			t.Errorf("%s: title = %q, want %q", state, got, want)
-		}
+	if got := set.Signature("peer-lost").Title; got != want {
+		t.Errorf("title = %q, want %q", got, want)
 	}
-	check("missing", "Before")
+}
+
+func TestLoad_CompiledFileIsOnlyACache(t *testing.T) {
+	fsys := packWithTitle("Before")
+	checkTitle(t, fsys, "Before")
 	data, err := Compile(fsys)
 	if err != nil {
 		t.Fatal(err)
 	}
 	fsys[CompiledFile] = &fstest.MapFile{Data: data}
-	check("current", "Before")
-	fsys["pack/mesh/peers.yaml"] = file("After")
-	check("stale", "After")
+	checkTitle(t, fsys, "Before")
+	edited := packWithTitle("After")
+	edited[CompiledFile] = fsys[CompiledFile]
+	checkTitle(t, edited, "After")
 }
 
 // BenchmarkLoad measures startup with the compiled pack. Run "go generate" first.
