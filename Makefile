@@ -1,6 +1,6 @@
-# Shortcuts for common tasks. CI runs check.sh directly and does not need make.
+# Shortcuts for common tasks. CI does not need make.
 
-.PHONY: help build install uninstall parts release check quick test lint race pack pictures golden fuzz accuracy bench cover release-check clean
+.PHONY: help build install uninstall parts release check quick test exhaustive lint race pack pictures golden fuzz accuracy bench cover release-check clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z -]+:.*## / { printf "%-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -32,7 +32,7 @@ check: ## run everything that CI runs
 quick: ## run the fast checks
 	./check.sh $@
 
-test lint race: ## run one CI step
+test exhaustive lint race: ## run one CI step
 	./check.sh $@
 
 fuzz: ## run every fuzz target for FUZZTIME (default 5s)
@@ -42,7 +42,7 @@ SEEDS = 1-3
 accuracy: $(if $(ZLOG),,build) ## score zlog on the lab's cases; set SEEDS, ZLOG (a binary) or ACCURACYFLAGS
 	@lab/accuracy --zlog $(or $(ZLOG),./zlog) --seeds $(SEEDS) $(ACCURACYFLAGS)
 
-pack: ## compile the rule pack; without this, zlog parses the YAML at startup
+pack: ## compile the rule pack; without this, zlog compiles it on its first run
 	go generate ./...
 
 pictures: parts ## regenerate the pictures in the docs; needs Chromium
@@ -59,7 +59,7 @@ bench: pack ## run the benchmarks; ZLOG_BENCH=big.log adds your own log
 	go test -run '^$$' -bench . -benchmem $(BENCHFLAGS) ./...
 
 cover: ## write a coverage report to cover.html
-	go test -coverpkg=./... -coverprofile=cover.prof ./...
+	ZLOG_TEST_EXHAUSTIVE=1 go test -timeout 60m -coverpkg=./... -coverprofile=cover.prof ./...
 	go tool cover -html=cover.prof -o cover.html
 	go tool cover -func=cover.prof | tail -n 1
 

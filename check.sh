@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Runs the project's checks. Requires bash, Go and access to the Go module proxy or a populated module cache.
 #
-#   ./check.sh              run the linters and the tests
+#   ./check.sh              run the linters and all tests, including the exhaustive ones
 #   ./check.sh release      test with real servers, a browser and the race detector, cross-compile and package
 #   ./check.sh quick        run gofmt, go vet, the rule samples and the fast tests
+#   ./check.sh exhaustive   run only the tests that "go test ./..." samples or skips, with all their cases
+#   ./check.sh ci           run everything that CI runs after "go test ./..."
 #   ./check.sh test lint    run the named steps
 #   ./check.sh fuzz         fuzz every target for FUZZTIME (default 5s)
 #
-# CI runs the first two.
 # A step is reported as skipped if something that it needs is missing, such as a C compiler or network access.
 # Fuzzing is random, so CI does not run it. The ordinary tests run fixed mutations of the fuzz seeds instead.
 set -euo pipefail
@@ -21,7 +22,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-steps=(format build modules lint python lab agree test)
+source_steps=(format build modules lint python lab agree)
 release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
@@ -36,6 +37,7 @@ export GOGC=400
 # keeps Go's defaults, because it shares its packages with a developer's own go test.
 user_goflags=$(go env GOFLAGS)
 [ "$*" = quick ] || export CGO_ENABLED=0 GOFLAGS="$user_goflags -trimpath"
+[ "$*" = quick ] || export ZLOG_TEST_EXHAUSTIVE=1
 
 # skip REASON ends the current step as skipped.
 skip() {
@@ -141,7 +143,20 @@ do_quick() {
 kubernetes_test=TestCollect_RealKubernetes logql_test=TestLogQLParsesWithLogcli
 browser_tests=$(sed -n 's/^func \(Test[^(]*\)(.*/\1/p' internal/report/browser_test.go | paste -sd '|' -)
 
-do_test() { go_test -timeout 30m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" ./...; }
+do_test() { go_test -timeout 30m -skip "^($kubernetes_test|$logql_test|$browser_tests)\$" "$@" ./...; }
+
+# Runs the tests that call package testscope. Every other test has already run in full in "go test ./...".
+do_exhaustive() {
+  local tests
+  # shellcheck disable=SC2016 # an awk program
+  tests=$(find . -name '*_test.go' -exec awk '
+    /^(func|var) / { name = $2; sub(/\(.*/, "", name) }
+    !/testscope\.[A-Z]/ { next }
+    name ~ /^(Test|Fuzz)/ { print name; next }
+    { print FILENAME ":" FNR ": call testscope from the test itself" >"/dev/stderr"; exit 1 }
+  ' {} + | sort -u | paste -sd '|' -)
+  do_test -run "^(${tests:?})\$"
+}
 
 # run_optional_test PACKAGE TEST runs a test that skips itself with "NOT RUN" if a program is missing.
 run_optional_test() {
@@ -313,11 +328,12 @@ do_vulnerabilities() {
 }
 
 passed=0 failed=0 skipped=0
-if [ "$*" = release ]; then
-  steps=(generate "${release_steps[@]}")
-elif [ $# -gt 0 ]; then
-  steps=("$@")
-fi
+case $* in
+  '') steps=("${source_steps[@]}" test) ;;
+  release) steps=(generate "${release_steps[@]}") ;;
+  ci) steps=("${source_steps[@]}" exhaustive "${release_steps[@]}") ;;
+  *) steps=("$@") ;;
+esac
 for step in "${steps[@]}"; do
   declare -F "do_$step" >/dev/null || { echo "unknown step: $step" >&2; exit 2; }
 done

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
@@ -22,7 +23,7 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 		t.Fatalf("%d cases, %v", len(cases), err)
 	}
 	set := loadBuiltinRules(t)
-	for _, dir := range cases {
+	for _, dir := range testscope.Sample(t, cases, 10) {
 		for _, slow := range []bool{false, true} {
 			a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits(), NoPrefilter: slow}
 			want := normalizedJSON(t, analyzeWith(t, a, []string{dir}, nil), dir)

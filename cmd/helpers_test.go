@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -12,8 +14,14 @@ import (
 	"zlog/internal/pipeline/builtin"
 )
 
-// builtinPack holds the files that package main embeds.
-var builtinPack = builtin.Shared(os.DirFS(".."))
+// builtinPack holds the files that package main embeds. Its path is absolute, because some tests change directory.
+var builtinPack = func() fs.FS {
+	root, err := filepath.Abs("..")
+	if err != nil {
+		panic(err)
+	}
+	return builtin.Shared(os.DirFS(root))
+}()
 
 // TestMain sets up the process once, so that tests can run in parallel. A test calls t.Parallel unless it changes the
 // environment, the working directory or GOMAXPROCS, counts goroutines, sends a signal or depends on a timeout.

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/record"
@@ -175,7 +176,7 @@ var clusterFixtures = []string{"quorum-loss", "failover", "leadership-transfer",
 func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for _, name := range clusterFixtures {
+	for _, name := range testscope.Sample(t, clusterFixtures, 3) {
 		files := fixtureLogs(t, name)
 		want := analyzeFiles(t, files)
 		for i := range files {

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
@@ -56,7 +57,7 @@ func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 	if err != nil || len(cases) < 20 {
 		t.Fatalf("%d cases (%v)", len(cases), err)
 	}
-	for _, c := range cases {
+	for _, c := range testscope.Sample(t, cases, 4) {
 		t.Run(filepath.Base(filepath.Dir(c)), func(t *testing.T) {
 			t.Parallel()
 			data, err := os.ReadFile(c)

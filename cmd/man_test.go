@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+
+	"zlog/internal/base/testscope"
 )
 
 func TestMan_EveryCommandHasAPage(t *testing.T) {
@@ -33,7 +35,7 @@ func TestMan_EveryCommandHasAPage(t *testing.T) {
 				t.Errorf("%s: no %q", name, part)
 			}
 		}
-		if man, err := exec.LookPath("mandoc"); err == nil {
+		if man, err := exec.LookPath("mandoc"); err == nil && testscope.Exhaustive() {
 			if out, err := exec.Command(man, "-T", "lint", "-W", "warning", name).CombinedOutput(); err != nil {
 				t.Errorf("%v: %s", err, out)
 			}

@@ -15,11 +15,6 @@ import (
 func TestOutput_NeverOverwritesALog(t *testing.T) {
 	skipIfShort(t)
 	line := `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
-	root, err := filepath.Abs("..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	pack := os.DirFS(root)
 	made := []string{"ctrl1.log", "ctrl2.log", "other/ctrl1.log", "other/ctrl3.json"}
 	setUp := func(t *testing.T) {
 		t.Chdir(t.TempDir())
@@ -58,7 +53,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 					}
 					args := strings.Fields(strings.NewReplacer("IN", in, "OUT", out).Replace(command))
 					var said bytes.Buffer
-					code := Main(args, strings.NewReader(line), io.Discard, &said, pack)
+					code := Main(args, strings.NewReader(line), io.Discard, &said, builtinPack)
 					if after := whole(); after != before {
 						t.Fatalf("%s: a log has changed: exit code %d: %s", args, code, said.String())
 					}
@@ -91,7 +86,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 					}
 					var said bytes.Buffer
 					args := strings.Fields(strings.ReplaceAll(command, "IN", in))
-					code := Main(args, stdin, f, &said, pack)
+					code := Main(args, stdin, f, &said, builtinPack)
 					f.Close()
 					stdin.Close()
 					if after := whole(); after != before || code != exitError || !strings.Contains(said.String(), "write to another file") {

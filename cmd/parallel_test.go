@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"zlog/internal/base/loggen"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/parser"
@@ -71,7 +72,7 @@ func analyzeSimply(t *testing.T, set *rules.Set, dir string) *analysis.Outcome {
 
 func TestRead_LargeLogsKeepCountsAndTimes(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	set := loadBuiltinRules(t)
 	for name, n := range map[string]loggen.Network{"host": largeHost, "network": largeNetwork} {
 		dir := t.TempDir()

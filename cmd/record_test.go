@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/record"
@@ -35,7 +36,7 @@ func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 		t.Fatal("no fixtures")
 	}
 	const unlimited = 1 << 30
-	for _, dir := range dirs {
+	for _, dir := range testscope.Sample(t, dirs, 8) {
 		paths, _ := filepath.Glob(filepath.Join(dir, "*.log*"))
 		if len(paths) == 0 {
 			continue

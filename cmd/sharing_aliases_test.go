@@ -18,6 +18,7 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
@@ -204,7 +205,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 		inputs[name] = f.write(t)
 	}
 	if !testing.Short() {
-		for _, dir := range append(fixtureDirs(t), "../testdata/dial/billing") {
+		for _, dir := range append(testscope.Sample(t, fixtureDirs(t), 1), "../testdata/dial/billing") {
 			inputs[filepath.Base(dir)] = dir
 		}
 	}

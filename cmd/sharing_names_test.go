@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // nameGenerator invents names and records their distinctive words.
@@ -75,7 +77,7 @@ func failingDials(g *nameGenerator, seed int) sharingFixture {
 func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 	t.Parallel()
 	for seed := range len(nameShapes) { // every shape in every role
-		if testing.Short() && seed%4 != 0 {
+		if !testscope.Exhaustive() && seed%4 != 0 {
 			continue
 		}
 		for _, level := range []string{"standard", "strict"} {

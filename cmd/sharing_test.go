@@ -16,6 +16,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
@@ -60,7 +61,7 @@ func TestRedact_PreservesDiagnoses(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	raft, _ := filepath.Glob("../testdata/raft/*")
-	for _, dir := range append(fixtureDirs(t), raft...) {
+	for _, dir := range testscope.Sample(t, append(fixtureDirs(t), raft...), 4) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			normalize := func(outline string) string {
 				if slices.Contains(raft, dir) {

@@ -118,7 +118,7 @@ func storeQueryOf(s logstore.Store, label string) *logstore.Query {
 // loadStore downloads all logs from a store and returns an analysis that is ready to read them.
 func loadStore(t *testing.T, s logstore.Store) (*analysis.Analyzer, *logstore.Logs) {
 	t.Helper()
-	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
+	e := &env{pack: builtinPack, out: io.Discard, err: io.Discard}
 	t.Cleanup(e.temp.RemoveAll)
 	a, err := e.newAnalyzer(&inputFlags{})
 	must(t, err)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
@@ -82,7 +83,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 		must(t, err)
 		dirs = append(dirs, more...)
 	}
-	for _, dir := range dirs {
+	for _, dir := range testscope.Sample(t, dirs, 5) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			want := readerView(t, dir, nil)
 			levels := []string{"standard", "strict"}

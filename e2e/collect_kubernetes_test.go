@@ -17,6 +17,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -222,6 +223,7 @@ func (k *kubeCollection) wantOutput(texts ...string) {
 
 // TestCollect_RealKubernetes runs the real kubectl against a real API server. Only the kubelet is a mock.
 func TestCollect_RealKubernetes(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	c := startKubeCluster(t)
 	const pod1, pod2 = "ctrl1" + podSuffix, "ctrl2" + podSuffix
 	const config, bundle, leaf = "ziti-controller.yaml", "ctrl-plane-cas.crt", "tls.crt"

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -100,7 +101,7 @@ func TestInput_RotationChangesNoFinding(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	r := rand.New(rand.NewPCG(9, 4))
-	for _, dir := range fixtureDirs(t) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
 		rotated := t.TempDir()
 		for _, log := range logsIn(t, dir) {
 			name, data := readLog(t, log)

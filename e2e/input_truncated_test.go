@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -21,7 +22,7 @@ func TestInput_TruncatedLogIsNeverMisattributed(t *testing.T) {
 		t.Fatal(err)
 	}
 	logs, attributed := 0, 0
-	for _, dir := range dirs {
+	for _, dir := range testscope.Sample(t, dirs, 6) {
 		paths, err := filepath.Glob(filepath.Join(dir, "*.log"))
 		if err != nil {
 			t.Fatal(err)

@@ -45,7 +45,6 @@ type kubeCluster struct {
 
 // startKubeCluster starts a cluster that stops with the test, or skips the test if a program is missing.
 func startKubeCluster(t *testing.T) *kubeCluster {
-	skipIfShort(t)
 	programs := map[string]string{}
 	for _, name := range []string{"etcd", "kube-apiserver", "kubectl"} {
 		path, err := exec.LookPath(name)

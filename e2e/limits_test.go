@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/internal/base/testscope"
 )
 
 func TestLimits_AnswerSaysWhenAPeriodWasGivenUp(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	for episodes, want := range map[int]bool{60_000: false, 310_000: true} {
 		var log strings.Builder
 		for i := range episodes {

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // lineMutations damage a log the way that collectors, editors and restarts do. Each gets a range of its lines.
@@ -65,7 +67,7 @@ func TestMutatedLogs_CauseNoInternalError(t *testing.T) {
 		{"diagnose", "-v"}, {"diagnose", "-o", "html"}, {"diagnose", "--since", "20s"}, {"timeline"}, {"state"}, {"dial"},
 		{"preflight"},
 	}
-	for i, dir := range fixtureDirs(t) {
+	for i, dir := range testscope.Sample(t, fixtureDirs(t), 10) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			for seed := range max(seeds, 3) {
 				r := rand.New(rand.NewPCG(uint64(i), uint64(seed)))

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/rules"
 )
 
@@ -99,11 +100,7 @@ func TestActions_KeepHostileValuesInert(t *testing.T) {
 func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
-	values := hostileValues
-	if testing.Short() {
-		values = values[:2]
-	}
-	for _, hostile := range values {
+	for _, hostile := range testscope.Sample(t, hostileValues, 2) {
 		checked := map[string]bool{}
 		for _, c := range packCommands(t, pack, func(string) string { return hostile }) {
 			if script := c.step.Script; strings.Contains(script, payload) && !checked[script] {

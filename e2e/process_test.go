@@ -14,6 +14,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // These tests involve signals and resource limits, so they run zlog as a child process. TestMain puts it on the PATH.
@@ -243,7 +245,7 @@ func (r *repeatReader) Read(p []byte) (int, error) {
 // Long lines, NUL bytes and unterminated records must not increase memory use without limit.
 func TestInput_MemoryIsBounded(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	const maxRSS = 208 << 20 // an empty log takes about 40 MB, and garbage is collected at 136 MB
 
 	// On Linux, a child's peak RSS starts at that of its parent, which earlier tests have raised. So the measurement runs

@@ -41,7 +41,7 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 
 func TestReadme_CheckCommandMatchesCI(t *testing.T) {
 	t.Parallel()
-	if !strings.Contains(readText(t, "README.md"), "\n./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\n./check.sh </dev/null") {
+	if !strings.Contains(readText(t, "README.md"), "\ngo test ./...\n") || !strings.Contains(readText(t, ".ci/run"), " go test ./... </dev/null") {
 		t.Error("the README and .ci/run do not run the same command")
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -49,10 +50,7 @@ func incidents(r *diagnosis.Result) string {
 // The way in which logs are handed over does not change what is decided about them.
 func TestFindings_SameInEveryContainer(t *testing.T) {
 	t.Parallel()
-	for i, dir := range fixtureDirs(t) {
-		if testing.Short() && i%8 != 0 {
-			continue
-		}
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := diagnoseJSON(t, "", logsIn(t, dir)...)
 			full, short := filepath.Join(t.TempDir(), "full.tar.gz"), filepath.Join(t.TempDir(), "short.tar.gz")
@@ -73,7 +71,7 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 func TestFindings_SameFromMCP(t *testing.T) {
 	t.Parallel()
 	bin := zlogPath(t)
-	for _, dir := range fixtureDirs(t) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := diagnoseJSON(t, "", logsIn(t, dir)...)
 			want := []string{string(files.Verdict)}
@@ -111,7 +109,7 @@ func TestFindings_UnrelatedHealthyClusterChangesNothing(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	healthy := unrelatedCluster(t)
-	for _, dir := range fixtureDirs(t) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			alone, both := diagnoseJSON(t, "", dir), diagnoseJSON(t, "", healthy, dir)
 			if len(both.Clusters) == 0 && alone.Excerpt != nil {

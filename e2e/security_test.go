@@ -13,6 +13,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // restrictedImports maps each sensitive package to the directories that may import it, with the reason. See
@@ -121,8 +123,9 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 // connections.
 func TestSecurity_BinaryCannotListen(t *testing.T) {
 	t.Parallel()
-	if testing.Short() || runtime.GOOS != "linux" {
-		t.Skip("NOT TESTED: builds the binary and needs Linux symbol names")
+	testscope.SkipUnlessExhaustive(t)
+	if runtime.GOOS != "linux" {
+		t.Skip("NOT TESTED: needs Linux symbol names")
 	}
 	bin := filepath.Join(t.TempDir(), "zlog")
 	build := exec.Command("go", "build", "-trimpath", "-o", bin, ".") // as a release is built

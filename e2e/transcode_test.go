@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zlog/cmd"
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -40,7 +41,7 @@ func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
 		logs := loadFixture(t, dir)
 		want := diagnoseVariant(t, variant{files: renderFiles(logs, logFormats[0], nil)})
 		t.Run(name, func(t *testing.T) {
-			for _, s := range variantsOf(t, logs, i < fullProductFixtures) {
+			for _, s := range testscope.Sample(t, variantsOf(t, logs, i < fullProductFixtures), 10) {
 				t.Run(s.name, func(t *testing.T) {
 					t.Parallel()
 					got := diagnoseVariant(t, s)
@@ -307,7 +308,7 @@ func TestPrefilter_DoesNotChangeReport(t *testing.T) {
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("no cases (%v)", err)
 	}
-	for _, dir := range cases {
+	for _, dir := range testscope.Sample(t, cases, 8) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
 			args := []string{"diagnose", "-o", "json", dir}

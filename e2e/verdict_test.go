@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/rules"
@@ -43,7 +44,8 @@ func everyTenSeconds(from, to int) (seconds []int) {
 }
 
 // forEachErrorRule calls f with a message of each signature that reports an error.
-func forEachErrorRule(t *testing.T, f func(sig *rules.Signature, file, msg string)) {
+// With a step above 1, it calls f for only one in that many rules.
+func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file, msg string)) {
 	t.Helper()
 	pack, checked := builtInPack(t), 0
 	for _, sig := range pack.Signatures {
@@ -54,8 +56,10 @@ func forEachErrorRule(t *testing.T, f func(sig *rules.Signature, file, msg strin
 		msg := exampleOf(text)
 		e := &event.Event{Msg: msg, Text: msg, Level: event.LevelError, File: text.File}
 		if slices.ContainsFunc(pack.Match(e), func(m *event.Match) bool { return m.Signature == sig.ID }) {
+			if checked%step == 0 {
+				f(sig, text.File, msg)
+			}
 			checked++
-			f(sig, text.File, msg)
 		}
 	}
 	if checked < 400 {
@@ -66,7 +70,7 @@ func forEachErrorRule(t *testing.T, f func(sig *rules.Signature, file, msg strin
 func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	forEachErrorRule(t, func(sig *rules.Signature, file, msg string) {
+	forEachErrorRule(t, testscope.Choose(10, 1), func(sig *rules.Signature, file, msg string) {
 		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, 3610))
 		if r.Verdict != diagnosis.Healthy || len(r.Diagnoses) > 0 {
 			return
@@ -84,7 +88,7 @@ func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 func TestVerdict_NoErrorRepeatsUnderAGreenCheck(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	forEachErrorRule(t, func(sig *rules.Signature, file, msg string) {
+	forEachErrorRule(t, testscope.Choose(10, 1), func(sig *rules.Signature, file, msg string) {
 		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, everyTenSeconds(6000, 7200)...))
 		// A rule may state when its lines are harmless, and those of an unproven bug belong to an ordinary rule.
 		isExcused := len(sig.Harmless) > 0 || sig.Bug != nil && !sig.Bug.IsConclusive()

@@ -12,14 +12,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"zlog/internal/base/testscope"
 )
 
 // findBrowser returns the path of a Chromium binary, or skips the test.
 func findBrowser(t *testing.T) string {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starting a browser is slow")
-	}
 	for _, name := range []string{os.Getenv("ZLOG_BROWSER"), "chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if path, err := exec.LookPath(name); name != "" && err == nil {
 			return path
@@ -75,6 +74,7 @@ func openInBrowser(t *testing.T, page, fragment string, flags ...string) (dom, c
 }
 
 func TestHTML_InBrowser(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	dom, console, requests := openInBrowser(t, renderHTML(t, hostilePage()), "#d1e1")
 	if console != "" {
 		t.Errorf("the console says:\n%s", console)
@@ -107,6 +107,7 @@ const injectedMarkup = `<script>document.title="pwned"</script><img src="http://
 
 // The content security policy must block injected markup. As a control, the markup must run without the policy.
 func TestHTML_CSPBlocksInjectedMarkup(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	page := strings.Replace(renderHTML(t, hostilePage()), "<main>", "<main>"+injectedMarkup, 1)
 	dom, console, requests := openInBrowser(t, page, "")
 	if strings.Contains(dom, "<title>pwned") || len(requests) > 0 {
@@ -142,6 +143,7 @@ func evalInFrame(t *testing.T, page string, width int, script string, flags ...s
 // With all sections expanded on a phone or tablet, the page must not scroll horizontally, and touch targets must be at
 // least 24 pixels high.
 func TestHTML_FitsSmallScreens(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	const look = `document.querySelectorAll("details").forEach(function(d){d.open=true});
 var w=document.documentElement.clientWidth,out=[];
 document.querySelectorAll("body *").forEach(function(e){
@@ -161,6 +163,7 @@ top.document.getElementById("told").textContent=w+" "+document.documentElement.s
 
 // Without JavaScript, the summary must be visible and the copy buttons hidden.
 func TestHTML_ReadableWithoutScript(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	const look = `var h=document.querySelector("header"),seen=function(q){return Array.prototype.filter.call(document.querySelectorAll(q),function(e){return e.getClientRects().length}).length};
 top.document.getElementById("told").textContent=[seen("header h1"),seen("header .first"),seen("header .proof li"),seen("header pre"),seen("svg.chart"),seen("button")].join(" ")`
 	r := loadResult(t, "two-bootstrapped-join")
@@ -174,6 +177,7 @@ top.document.getElementById("told").textContent=[seen("header h1"),seen("header 
 // TestHTML_PassesAxe runs axe-core on the expanded page in light and dark mode, wide and narrow. ZLOG_AXE is the path
 // of axe.min.js, which "./check.sh page" downloads.
 func TestHTML_PassesAxe(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	path := os.Getenv("ZLOG_AXE")
 	if path == "" {
 		t.Skip("NOT RUN: ZLOG_AXE does not name an axe.min.js; the page was not checked by axe-core")

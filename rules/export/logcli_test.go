@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/base/testscope"
 )
 
 // maxLogQLBatch is below the 128 KiB that Loki's parser accepts.
@@ -16,6 +18,7 @@ const maxLogQLBatch = 100 << 10
 // TestLogQLParsesWithLogcli has Loki's own parser read every exported query and alert. logcli starts slowly, so the
 // queries are joined into a few long expressions.
 func TestLogQLParsesWithLogcli(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	if _, err := exec.LookPath("logcli"); err != nil {
 		t.Skip("NOT RUN: logcli is not on PATH")
 	}

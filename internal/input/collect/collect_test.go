@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -24,9 +25,7 @@ func hasDiagnosis(r *diagnosis.Result, id string) bool {
 }
 
 func TestRun_RealSSHAndJournal(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts sshd")
-	}
+	testscope.SkipUnlessExhaustive(t)
 	machines := map[string]*machine{"ctrl1": newMachine(t), "ctrl2": newMachine(t), "ctrl3": nil}
 	for _, name := range []string{"ctrl1", "ctrl2"} {
 		machines[name].journal(name, sampleLog(t, name))
@@ -97,6 +96,7 @@ func TestOptions_RejectsUnsafeNames(t *testing.T) {
 }
 
 func TestRun_PermissionDenied(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	m := newMachine(t).local()
 	m.journal("ctrl1", sampleLog(t, "ctrl1"))
 	m.controller(packageConfig, "ctrl1")
@@ -185,6 +185,7 @@ func TestCollectorOutput_AppliesTimeout(t *testing.T) {
 }
 
 func TestRun_LargeLogKeepsTheLatestLines(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
 	m := newMachine(t).local()
 	var log strings.Builder
 	for i := range 500 {

@@ -31,6 +31,8 @@ import (
 	"zlog/parser"
 )
 
+var builtinPack = builtin.Shared(os.DirFS("../../.."))
+
 // systemPath is the PATH before any test replaced it.
 var systemPath = os.Getenv("PATH")
 
@@ -306,7 +308,7 @@ func (c *collected) wantMissed(t *testing.T, what, reason string, required bool)
 
 func (c *collected) diagnose(t *testing.T) *diagnosis.Result {
 	t.Helper()
-	set, err := builtin.Load(os.DirFS("../../.."), nil)
+	set, err := builtin.Load(builtinPack, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,47 @@
+// Package testscope keeps "go test ./..." quick. By default, a test of many combinations tries a fixed sample of them,
+// and a test that needs a server, a browser or huge input is skipped. With ZLOG_TEST_EXHAUSTIVE=1, everything runs.
+//
+// Call this package from the Test function itself, not from a helper: that is how "./check.sh exhaustive" finds the
+// tests that have more to run.
+package testscope
+
+import (
+	"hash/crc32"
+	"os"
+	"testing"
+)
+
+const exhaustiveEnv = "ZLOG_TEST_EXHAUSTIVE"
+
+// Exhaustive reports whether every case is to be tested.
+func Exhaustive() bool { return os.Getenv(exhaustiveEnv) == "1" }
+
+// SkipUnlessExhaustive skips the test in an ordinary run, and with -short.
+func SkipUnlessExhaustive(t testing.TB) {
+	t.Helper()
+	if !Exhaustive() || testing.Short() {
+		t.Skipf("NOT RUN: set %s=1, without -short", exhaustiveEnv)
+	}
+}
+
+// Sample returns n evenly spaced cases, or all cases in an exhaustive run. The choice depends on the test's name, so
+// it is the same in every run, and tests that share a list cover different parts of it.
+func Sample[T any](t testing.TB, cases []T, n int) []T {
+	if Exhaustive() || len(cases) <= n {
+		return cases
+	}
+	offset := int(crc32.ChecksumIEEE([]byte(t.Name())) % uint32(len(cases)))
+	sample := make([]T, n)
+	for i := range sample {
+		sample[i] = cases[(offset+i*len(cases))/n]
+	}
+	return sample
+}
+
+// Choose returns the value for the kind of run, such as a number of rounds.
+func Choose[T any](ordinary, exhaustive T) T {
+	if Exhaustive() {
+		return exhaustive
+	}
+	return ordinary
+}
