@@ -157,7 +157,7 @@ func (c *classifier) classifyInto(s *lineShape, p []byte) {
 			return
 		}
 	}
-	if isDumpLine(p) {
+	if isDumpLine(p) || isShellReport(p) {
 		s.kind = kindDump
 	}
 }

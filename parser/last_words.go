@@ -1,6 +1,11 @@
 package parser
 
-import "zlog/internal/base/textutil"
+import (
+	"bytes"
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
 
 // abortMessage matches what a C library prints, without any log prefix, before it aborts the process:
 //
@@ -9,8 +14,26 @@ import "zlog/internal/base/textutil"
 //	free(): double free detected in tcache 2
 var abortMessage = textutil.LazyRegexp(`^(?:\S+: OpenSSL internal error: |(?:\S+: ){2,3}Assertion .*' failed\.$|` +
 	`Assertion failed: |(?:free|malloc|realloc|malloc_consolidate|munmap_chunk)\(\): |double free or corruption|` +
-	`corrupted (?:size vs|double-linked)|\*\*\* [a-z ]+ detected \*\*\*|` +
-	`(?:Aborted|Segmentation fault) \(core dumped\))`)
+	`corrupted (?:size vs|double-linked)|\*\*\* [a-z ]+ detected \*\*\*)`)
+
+// shellReport matches the line with which a shell reports that a signal ended its child. If the line has the command,
+// that must be one of OpenZiti's or a variable, as in an entrypoint:
+//
+//	Segmentation fault (core dumped)
+//	/docker-entrypoint.sh: line 150:    23 Killed                  ziti-edge-tunnel "${@}"
+//	[1]+  Aborted                 (core dumped) ziti-edge-tunnel run
+//	zsh: bus error  ziti router run router.yml
+var shellReport = textutil.LazyRegexp(`^(?:(?:\S+: line \d+: +\d+|\[\d+\][ +-]*(?: \d+)?|zsh:) +(?i:` + fatalSignals +
+	`|abort)(?:: \d+)? +(?:\(core dumped\) +)?(?:"?\$|.*(?:ziti|zrok))|` +
+	`(?:` + fatalSignals + `)(?:(?:: \d+)?\s*$| +\(core dumped\)))`)
+
+const fatalSignals = `Killed|Aborted|Abort trap|Segmentation fault|Bus error|Illegal instruction`
+
+// isShellReport reports whether p matches shellReport. It rejects most lines without running the pattern.
+func isShellReport(p []byte) bool {
+	mayMatch := strings.IndexByte("KASBI[z", p[0]) >= 0 || bytes.Contains(p, []byte(": line "))
+	return mayMatch && shellReport().Match(p)
+}
 
 // isLastWords reports whether p is the error with which a command exits, or the message of an abort. Such a line is not
 // a log record, but neither is it the rest of the record before it.

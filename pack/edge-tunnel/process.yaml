@@ -98,6 +98,7 @@ signatures:
       - '/usr/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - '/usr/local/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - Process terminating with default action of signal 11 # valgrind
+    effect: crashed
     capture: [signal]
     meaning: The tunneler exited, and all of its connections dropped.
     causes:

@@ -8,6 +8,7 @@ signatures:
     layer: process
     severity: critical
     program: common
+    effect: crashed
     texts:
       - 'OpenSSL internal error: %s' # OPENSSL_die in crypto/cryptlib.c
       - "Assertion `%s' failed." # glibc
@@ -54,6 +55,7 @@ signatures:
     layer: process
     severity: critical
     program: common
+    effect: crashed
     texts: # Android's bionic/debuggerd
       - 'Fatal signal %s (SIG%s), code %s'
     meaning: The app made an invalid memory access or was sent a fatal signal, and its tunnel stopped.

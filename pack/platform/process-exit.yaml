@@ -20,6 +20,7 @@ signatures:
       - "ziti-%s: %s: %s: Assertion `%s' failed." # glibc
       - segfault at %s ip %s sp %s error %s in ziti-%s # Linux
       - Process %s (ziti-%s) of user %s dumped core # systemd-coredump
+    effect: crashed
     meaning: An invalid memory access or failed assertion terminated the process.
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.

@@ -29,6 +29,7 @@ const (
 	TooShort      Reason = "too-short"
 	UnknownErrors Reason = "unknown-errors"
 	FilesSkipped  Reason = "files-skipped"
+	NodeCrashed   Reason = "node-crashed" // a node crashed, and no finding reports it
 )
 
 // Verdict returns the verdict that follows from the reason.
@@ -43,7 +44,9 @@ func (r Reason) Verdict() Verdict {
 }
 
 // Inconclusive reports whether the input was usable and nothing was found, but a problem cannot be ruled out.
-func (r Reason) Inconclusive() bool { return r == TooShort || r == UnknownErrors || r == FilesSkipped }
+func (r Reason) Inconclusive() bool {
+	return r == TooShort || r == UnknownErrors || r == FilesSkipped || r == NodeCrashed
+}
 
 // HasLimitation reports whether the input has the limitation with the given ID.
 func (r *Result) HasLimitation(id string) bool {

@@ -86,6 +86,7 @@ func (raft *Raft) AddFacts() {
 	for _, n := range raft.set.Nodes {
 		raft.addDataLossFacts(n)
 		raft.addRollbackFact(n)
+		raft.addIndexAheadFacts(n)
 		raft.addParticipationFacts(n)
 	}
 	raft.roster.addTroubleFacts()

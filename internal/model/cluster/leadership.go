@@ -101,7 +101,7 @@ func (raft *Raft) findTenures() {
 			closeAt(r, m, "stepped-down")
 		case effect.Stopping, effect.Stopped:
 			closeAt(r, m, "stopped")
-		case effect.Started, effect.Panicked, effect.Aborted:
+		case effect.Started, effect.Panicked, effect.Crashed, effect.Aborted:
 			if r != nil {
 				closeAt(r, m, "gone")
 				if run := raft.set.Node(m.Node).LifetimeAt(r.From); run != nil && run.To.Before(r.To) {

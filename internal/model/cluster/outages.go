@@ -165,7 +165,7 @@ var raftStates = map[effect.Effect]connection.State{
 	effect.PeerConnected:    connection.Up, effect.Replicating: connection.Up, effect.BecameFollower: connection.Up,
 }
 
-var exitEffects = effect.SetOf(effect.Started, effect.Stopping, effect.Panicked, effect.Aborted)
+var exitEffects = effect.SetOf(effect.Started, effect.Stopping, effect.Panicked, effect.Crashed, effect.Aborted)
 
 // RaftSpans returns the states of n's connections to other members. The instance of each is the member's ID, if that is
 // known.

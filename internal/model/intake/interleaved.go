@@ -22,7 +22,7 @@ func (s *Stream) interleavedIDs() []string {
 	mixed := false
 	for i, m := range s.Matches {
 		switch m.Effect {
-		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Aborted, effect.StartFailed:
+		case effect.Stopping, effect.Stopped, effect.Panicked, effect.Crashed, effect.Aborted, effect.StartFailed:
 			ended = true
 		}
 		ended = ended || i > 0 && m.Time.Before(s.Matches[i-1].Time.Add(-2*time.Second))

@@ -19,6 +19,7 @@ var Never = time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC)
 var exitStates = map[process.ExitKind]diagnosis.MemberState{
 	process.ExitClean: diagnosis.MemberStopped, process.ExitSnapshot: diagnosis.MemberExited,
 	process.ExitPanic: diagnosis.MemberCrashed, process.ExitAborted: diagnosis.MemberCrashed,
+	process.ExitCrashed: diagnosis.MemberCrashed,
 }
 
 // dateExits decides when each process of a node ended.

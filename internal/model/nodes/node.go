@@ -135,7 +135,7 @@ func (n *Node) LacksRaftLog() bool {
 		case effect.StorageOpened:
 			opened = true
 		case effect.Configured, effect.Blank, effect.BecameFollower, effect.BecameLeader, effect.BecameCandidate,
-			effect.LostLeader, effect.StartFailed, effect.Panicked:
+			effect.LostLeader, effect.StartFailed, effect.Panicked, effect.Crashed:
 			return false
 		}
 	}

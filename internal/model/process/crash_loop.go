@@ -34,7 +34,7 @@ type CrashLoop struct {
 // than one. A signal such as SIGQUIT is an operator's doing, and no crash.
 func (l *Lifetime) Crashes() int {
 	switch {
-	case l.Exit == ExitPanic && l.Ended.Basis == Logged && l.Ended.Line == l.End:
+	case (l.Exit == ExitPanic || l.Exit == ExitCrashed) && l.Ended.Basis == Logged && l.Ended.Line == l.End:
 		return l.End.Count
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)

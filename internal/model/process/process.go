@@ -25,6 +25,7 @@ type Lifetime struct {
 	FirstLine       *event.Match // its very first line, if the log includes that
 	LastStartupLine *event.Match // its last startup line
 	Shutdown        *event.Match // the first line of its orderly shutdown, or nil
+	firstCrashLine  *event.Match // of the lines that report its crash
 	lastSnapshot    *event.Match // the last snapshot that it installed or restored
 	predatesLog     bool         // it had finished starting when the log begins
 
@@ -51,6 +52,7 @@ type ExitKind string
 const (
 	ExitClean    ExitKind = "clean"
 	ExitPanic    ExitKind = "panic"
+	ExitCrashed  ExitKind = "crash" // with a fatal line, or in native code
 	ExitAborted  ExitKind = "aborted"
 	ExitSnapshot ExitKind = "snapshot"
 	ExitSilent   ExitKind = "none"
@@ -83,7 +85,10 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 		run = &Lifetime{From: runningAt, To: runningAt, predatesLog: true}
 		all = append(all, run)
 	}
-	for _, m := range matches {
+	for i, m := range matches {
+		if m.Effect == effect.Crashed && isAlsoFailedStart(m, matches[i+1:]) {
+			continue // the line belongs to a new process, and does not end the previous one
+		}
 		startup := IsStartup(m, hasController)
 		if run == nil || startup && run.isSupersededBy(m) {
 			if run != nil {
@@ -182,8 +187,7 @@ func (l *Lifetime) noteStartupOrExit(m *event.Match) {
 		}
 	case effect.StartFailed:
 		l.Failed = true
-		l.Exit = ExitPanic
-		l.End = m
+		l.noteCrash(m, ExitPanic)
 	case effect.Blank:
 		l.Blank = m
 	case effect.Stopping, effect.Stopped:
@@ -199,11 +203,11 @@ func (l *Lifetime) noteStartupOrExit(m *event.Match) {
 			l.End = m
 		}
 	case effect.Panicked:
-		l.Exit = ExitPanic
-		l.End = m
+		l.noteCrash(m, ExitPanic)
 	case effect.Aborted:
-		l.Exit = ExitAborted
-		l.End = m
+		l.noteCrash(m, ExitAborted)
+	case effect.Crashed:
+		l.noteCrash(m, ExitCrashed)
 	case effect.SnapshotReceived, effect.SnapshotApplied:
 		l.lastSnapshot = m
 	case effect.RestartDue:

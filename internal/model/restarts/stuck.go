@@ -41,7 +41,7 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 		for _, o := range n.Matches[i+1:] {
 			soon := o.At.Sub(m.At) <= process.MaxStorageOpenDelay
 			switch o.Effect {
-			case effect.Panicked, effect.Aborted, effect.StartFailed, effect.Stopping:
+			case effect.Panicked, effect.Crashed, effect.Aborted, effect.StartFailed, effect.Stopping:
 				ended = ended || soon
 			case effect.Started:
 				ended = ended || soon

@@ -148,6 +148,7 @@ func describeUnknown(p process.Period, n *nodes.Node, at time.Time) string {
 var exitDescriptions = map[process.ExitKind]string{
 	process.ExitClean:    "stopped cleanly",
 	process.ExitPanic:    "exited with a panic or fatal error",
+	process.ExitCrashed:  "crashed or exited with a fatal error",
 	process.ExitAborted:  "exited on SIGQUIT",
 	process.ExitSnapshot: "exited to load a snapshot",
 	process.ExitInGap:    "exited during a gap in the log",

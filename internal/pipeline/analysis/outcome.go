@@ -57,6 +57,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			filter.applyTimeRange(res)
 			inRange := slices.Clone(res.Diagnoses)
 			filter.apply(res)
+			res.Crashes = withoutExcluded(history.Crashes(a.Node, sess.from), found, res.Diagnoses)
 			out.Views = views.New(history, out.incidents(found))
 			res.Timeline = out.Views.Lanes()
 			res.Timeline.StartAt(sess.from)
@@ -72,6 +73,17 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
+}
+
+// withoutExcluded removes the crashes of the nodes whose problems the user has all accepted or filtered out. found are
+// the findings before the filters, and kept those that remain.
+func withoutExcluded(crashes []diagnosis.Crash, found, kept []diagnosis.Diagnosis) []diagnosis.Crash {
+	return slices.DeleteFunc(crashes, func(crash diagnosis.Crash) bool {
+		isProblemOfNode := func(d diagnosis.Diagnosis) bool {
+			return d.Severity != diagnosis.Info && slices.Contains(d.Nodes, crash.Node)
+		}
+		return slices.ContainsFunc(found, isProblemOfNode) && !slices.ContainsFunc(kept, isProblemOfNode)
+	})
 }
 
 // listUnrecognized returns the groups of unknown messages for a report, each with its underlying error if that is

@@ -38,6 +38,8 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Explanation = capitalize(EnsurePeriod(UnreachableMemberNote(r)))
 	case r.Reason == diagnosis.UnknownErrors:
 		a.describeUnknownErrors(r)
+	case r.Reason == diagnosis.NodeCrashed:
+		a.Headline = "A process exited abnormally, and no rule explains why"
 	case r.Reason == diagnosis.OnlyEvents:
 		a.Headline = "Not enough data: the controller's log is missing"
 	case r.Reason == diagnosis.FilesSkipped:

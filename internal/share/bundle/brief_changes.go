@@ -71,6 +71,7 @@ func (s *ranking) lineInFile(source string, line int) int {
 
 var exitWords = map[process.ExitKind]string{
 	process.ExitClean: "stopped", process.ExitPanic: "panicked", process.ExitAborted: "aborted",
+	process.ExitCrashed:  "crashed",
 	process.ExitSnapshot: "exited to load a snapshot", process.ExitSilent: "exited without a shutdown, after",
 }
 

@@ -66,6 +66,7 @@ var captures = map[Effect][]Capture{
 	Leaderless:      anyValue("elapsed"),
 	LogShort:        anyValue("last"),
 	MembersChanged:  anyValue("command"),
+	ModelLoaded:     anyValue("index"),
 	Named:           anyValue("id"),
 	ReadOnly:        anyValue("local version"),
 	RefusedCluster:  anyValue("ours theirs"),
@@ -101,6 +102,7 @@ var captures = map[Effect][]Capture{
 var unread = map[Effect]string{
 	ApplyFailed:     "cmdType",
 	ConnectionBroke: "channelId channelType",
+	Crashed:         "crash signal",
 	Dial:            "binding",
 	DialName:        "ends",
 	LinesDropped:    "debug drain_errors info since trace",

@@ -19,6 +19,7 @@ const (
 	Configured       Effect = "configured"
 	ConnectionBroke  Effect = "connection-broke"
 	ContactMissed    Effect = "contact-missed"
+	Crashed          Effect = "crashed" // a fatal line, or a crash in native code
 	ElectionWon      Effect = "election-won"
 	Founded          Effect = "founded"
 	Founding         Effect = "founding"
@@ -32,6 +33,7 @@ const (
 	MemberAdded      Effect = "member-added"
 	MemberRemoved    Effect = "member-removed"
 	MembersChanged   Effect = "members-changed"
+	ModelLoaded      Effect = "model-loaded"
 	ModelOpened      Effect = "model-opened"
 	Named            Effect = "named"
 	NewerTerm        Effect = "newer-term"

@@ -79,6 +79,8 @@ func Reason(r *diagnosis.Result) diagnosis.Reason {
 		return diagnosis.TooShort
 	case r.HasLimitation(diagnosis.NotChecked):
 		return diagnosis.FilesSkipped
+	case len(r.Crashes) > 0:
+		return diagnosis.NodeCrashed
 	}
 	return diagnosis.NothingFound
 }
@@ -167,6 +169,11 @@ func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 	for _, d := range r.Diagnoses {
 		if d.Cluster == s.Cluster || d.Cluster == "" && textutil.Intersect(d.Nodes, nodeNames(s)) {
 			own.Diagnoses = append(own.Diagnoses, d)
+		}
+	}
+	for _, crash := range r.Crashes {
+		if s.Node(crash.Node).Name != "" {
+			own.Crashes = append(own.Crashes, crash)
 		}
 	}
 	for _, sig := range r.Signatures {

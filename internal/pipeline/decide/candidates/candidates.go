@@ -116,6 +116,9 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 	}
 	// Ruling out a bug searches the line, so that is left until it can change the order.
 	outranks := func(a, b *rules.Signature, m *event.Match) bool {
+		if m.Level >= event.LevelFatal && a.IsFinding() != b.IsFinding() && a.Bug == nil && b.Bug == nil {
+			return a.IsFinding() // a signature that is never reported must not take the line of a crash
+		}
 		return (a.Specificity() > b.Specificity() || isRuledOut(b, m)) && !isRuledOut(a, m)
 	}
 	for _, m := range s.Matches {

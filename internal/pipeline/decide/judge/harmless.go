@@ -36,7 +36,7 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 			}
 		}
 		switch {
-		case harmless:
+		case harmless && m.Level != event.LevelFatal: // the process exits, whatever the text means at other levels
 		case timed:
 			retried = append(retried, m)
 		default:

@@ -193,7 +193,8 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 // isDamage reports whether the lines of sig show damage, such as a corrupt database, which does not go away with time.
 // A crash is no damage, because a log that continues shows that the process ran again.
 func isDamage(sig *rules.Signature) bool {
-	return sig.Severity == diagnosis.Critical && sig.Effect != effect.Panicked && len(sig.Frames) == 0
+	isCrash := sig.Effect == effect.Panicked || sig.Effect == effect.Crashed || len(sig.Frames) > 0
+	return sig.Severity == diagnosis.Critical && !isCrash
 }
 
 // judgeControllerSide returns the dismissed signatures whose lines on a controller coincide with a symptom that another

@@ -1,0 +1,61 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/rules"
+)
+
+// Crashes returns the last logged crash of each node, in order of name. A crash before since counts only if no start
+// follows it. Unless node is "", only that node counts.
+func (hist *History) Crashes(node string, since time.Time) (all []diagnosis.Crash) {
+	for _, n := range hist.Nodes {
+		if node != "" && hist.Inventory.NodeName(node) != n.Name {
+			continue
+		}
+		if crash := lastCrash(n, since); crash.Count > 0 {
+			all = append(all, crash)
+		}
+	}
+	slices.SortFunc(all, func(a, b diagnosis.Crash) int { return cmp.Compare(a.Node, b.Node) })
+	return all
+}
+
+func lastCrash(n *nodes.Node, since time.Time) (crash diagnosis.Crash) {
+	for i, l := range n.Lifetimes {
+		line := l.CrashLine()
+		if line == nil {
+			continue
+		}
+		restarted := i+1 < len(n.Lifetimes) || !n.Periods.Last().State.IsDown()
+		// ziti-edge-tunnel exits with status 1 on a normal restart, so a status alone shows no crash there.
+		if restarted && (line.LastAt.Before(since) || line.Effect == effect.ServiceExited) {
+			continue
+		}
+		quoted := line.Quotable()
+		crash = diagnosis.Crash{
+			Node: n.Name, Kind: crashKind(line), At: diagnosis.Time{Time: line.LastAt}, Untimed: line.Untimed,
+			Count: crash.Count + max(1, l.Crashes()), Restarted: restarted,
+			Source: quoted.Source, Line: quoted.Line, Text: quoted.Text,
+		}
+	}
+	return crash
+}
+
+func crashKind(line *event.Match) diagnosis.CrashKind {
+	switch {
+	case line.Effect == effect.ServiceExited, line.Effect == effect.Aborted:
+		return diagnosis.Terminated
+	case line.Level == event.LevelFatal, line.Effect == effect.StartFailed:
+		return diagnosis.FatalError
+	case line.Effect == effect.Panicked && !rules.DumpStart.MatchString(line.Text): // a record that precedes the exit
+		return diagnosis.FatalError
+	}
+	return diagnosis.Crashed
+}

@@ -1,0 +1,145 @@
+package summary
+
+import (
+	"fmt"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/rules"
+)
+
+// maxQuotedCrashes is how many crashes get a sentence each. The nodes of the others are only named.
+const maxQuotedCrashes = 2
+
+var crashVerbs = map[diagnosis.CrashKind]string{
+	diagnosis.Crashed: "crashed", diagnosis.FatalError: "exited with a fatal error",
+	diagnosis.Terminated: "exited abnormally",
+}
+
+// isPartOf reports whether a crash is that of a node of d, during the occurrence that d reports.
+func isPartOf(crash diagnosis.Crash, d *diagnosis.Diagnosis) bool {
+	if d == nil || !slices.Contains(d.Nodes, crash.Node) && !slices.Contains(d.Place, crash.Node) {
+		return false
+	}
+	isEarlier := crash.Restarted && d.From.Sub(crash.At.Time) > event.Nearby
+	isLater := !d.Until.IsZero() && crash.At.Sub(d.Until.Time) > event.Nearby
+	return !isEarlier && !isLater
+}
+
+// stateCrashes adds some crashes to the explanation, so that no other error can hide them. If the evidence already
+// quotes the line of a crash, it only labels that line.
+func (a *Answer) stateCrashes(crashes []diagnosis.Crash) {
+	var unstated []diagnosis.Crash
+	for _, crash := range crashes {
+		if !a.labelQuotedCrash(crash) && !a.isInMemberTable(crash) {
+			unstated = append(unstated, crash)
+		}
+	}
+	if len(unstated) == 0 {
+		return
+	}
+	slices.SortStableFunc(unstated, func(x, y diagnosis.Crash) int {
+		return generic.Btoi(x.Restarted) - generic.Btoi(y.Restarted)
+	})
+	var sentences, others []string
+	for i, crash := range unstated {
+		if i < maxQuotedCrashes {
+			sentences = append(sentences, a.describeCrash(crash))
+		} else {
+			others = append(others, crash.Node)
+		}
+	}
+	if len(others) > 0 {
+		sentences = append(sentences, textutil.AndAtMost(others, 3, "others")+" also exited abnormally.")
+	}
+	text := strings.Join(sentences, " ")
+	if a.Cause == "" {
+		a.Explanation = join(" ", a.Explanation, text)
+		return
+	}
+	a.Cause = join(" ", a.Cause, text)
+	a.Explanation = join(" ", a.Cause, a.Impact)
+}
+
+// labelQuotedCrash reports whether the evidence quotes a crash. If so, it keeps that row from being dropped for space,
+// and says that the process exited, because a quotation omits the level.
+func (a *Answer) labelQuotedCrash(crash diagnosis.Crash) bool {
+	i := slices.IndexFunc(a.Evidence, func(l EvidenceLine) bool { return quotesCrash(l.Evidence, crash) })
+	if i < 0 {
+		return false
+	}
+	row := &a.Evidence[i]
+	row.Weight = max(row.Weight, lastToGo)
+	if crash.Kind == diagnosis.FatalError && !rules.DumpStart.MatchString(crashMessage(row.Text)) {
+		row.Note = join("; ", row.Note, "the process exits")
+	}
+	return true
+}
+
+// quotesCrash reports whether e is the line of a crash or the panic right after it, or else the line of an earlier crash
+// with the same message.
+func quotesCrash(e diagnosis.Evidence, crash diagnosis.Crash) bool {
+	if e.Source == crash.Source && e.Line == crash.Line {
+		return true
+	}
+	if e.Source == crash.Source && e.Line == crash.Line+1 {
+		return rules.DumpStart.MatchString(crashMessage(e.Text))
+	}
+	return e.Node == crash.Node && crashMessage(e.Text) == crashMessage(crash.Text)
+}
+
+func (a *Answer) isInMemberTable(crash diagnosis.Crash) bool {
+	if a.Members == nil || a.Finding == nil || a.Finding.Members == nil {
+		return false
+	}
+	return slices.ContainsFunc(a.Finding.Members.Members, func(m diagnosis.Member) bool {
+		return m.Name == crash.Node && m.CrashLoop != nil
+	})
+}
+
+// describeCrash returns a sentence that dates a crash and quotes its line.
+func (a *Answer) describeCrash(crash diagnosis.Crash) string {
+	what := crash.Node + " " + crashVerbs[crash.Kind]
+	if crash.Node == diagnosis.ThisNode {
+		what = capitalize(what)
+	}
+	when := a.Clock.At(crash.At)
+	if when != "" && crash.Untimed {
+		when = " after " + when
+	} else if when != "" {
+		when = " at " + when
+	}
+	if crash.Count > 1 {
+		when += fmt.Sprintf(" (the last of %s exits)", textutil.Thousands(crash.Count))
+	}
+	since := ", and no restart is logged"
+	if crash.Restarted {
+		since = " and restarted"
+	}
+	return fmt.Sprintf(`%s%s%s: "%s" (%s:%d).`, what, when, since, crashMessage(crash.Text),
+		path.Base(filepath.ToSlash(crash.Source)), crash.Line)
+}
+
+// crashMessage returns the message of a crash without its stack trace.
+func crashMessage(text string) string {
+	first, _, _ := strings.Cut(text, "\n")
+	return ElideMiddleBytes(ReadableMessage(first), MaxWholeQuote)
+}
+
+// otherCrashes returns the crashes that are not part of the leading finding. It omits a crash that is over if another
+// listed finding quotes it.
+func (a *Answer) otherCrashes(r *diagnosis.Result) []diagnosis.Crash {
+	return generic.Filter(r.Crashes, func(crash diagnosis.Crash) bool {
+		isListed := slices.ContainsFunc(a.Rows, func(row FindingRow) bool {
+			return slices.ContainsFunc(row.Finding.Evidence,
+				func(e diagnosis.Evidence) bool { return quotesCrash(e, crash) })
+		})
+		return !isPartOf(crash, a.Finding) && !(isListed && crash.Restarted)
+	})
+}

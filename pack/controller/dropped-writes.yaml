@@ -1,0 +1,57 @@
+# A restore after which the controller skips new Raft entries. In 2.0.3, RestoreSnapshot (controller/network/network.go)
+# only ever raises the index in the database, and Apply (controller/raft/fsm.go) skips every entry up to that index.
+version: 1
+
+signatures:
+  - id: model-loaded
+    title: Controller loaded its data model
+    category: storage
+    severity: info
+    when:
+      - {msg: {is: initialized router data model from db}}
+    effect: model-loaded
+    capture: [index]
+    meaning: In a cluster, `index` is the last Raft entry that the database claims to contain.
+    samples:
+      match:
+        - '{"index":912,"level":"info","msg":"initialized router data model from db","time":"2026-04-02T08:00:00.000Z"}'
+      no-match:
+        - '{"level":"info","msg":"initializing fsm","time":"2026-04-02T08:00:00.000Z"}'
+
+diagnoses:
+  - id: restore-drops-writes
+    title: Controller silently drops writes after a database restore
+    headline: '{node} silently drops writes after a database restore'
+    resolved-headline: '{node} accepts writes again, but any that followed its database restore were dropped'
+    kind: fault
+    severity: critical
+    needs-repair: true
+    summary: >-
+      The restored database kept the Raft index of its backup, {ahead.index}, while the cluster's Raft log was at
+      {ahead.applied}.
+    cause: >-
+      The controller skips every entry up to the index in its database, so the API reports success for changes that
+      are never stored. This is a bug in 2.0.3 and 2.0.4.
+    labels:
+      apply-restored-snapshot: the restore
+      model-loaded: the database is ahead of the Raft log
+    remedy:
+      - restore: Stop making changes and enrolling identities, and keep the backup that you restored.
+      - repair: Restore that backup again with the full procedure, which uses a version without this bug.
+        command: zlog rules show recipe-restore-cluster
+        warning: the procedure replaces the data of every controller, and the network is down meanwhile.
+      - repair: Repeat every change and enrollment that was made since the faulty restore.
+      - confirm: Confirm that an entity that you have just created is listed.
+        command: ziti edge list identities 'sort by createdAt desc'
+    confirm:
+      - command: ziti edge list identities
+        expect: an identity that was created after the restore is missing
+    alternatives:
+      - cause: Lines are missing from the log, and the controller did apply the entries in between.
+        check: changes that were made after the restore would be listed.
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
+    includes: [operator-snapshot-restore]
+    resolved-by:
+      - {see: fact:index-passed, at: node}
+    when:
+      - {confidence: likely, blame: [node], steps: [{see: fact:index-ahead, at: node, as: ahead}]}
