@@ -337,7 +337,7 @@ func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
 	if err := os.WriteFile(file, []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, out, _ := runZlog(t, "", file); !strings.Contains(unwrap(out), "Reset this controller and add it back") {
+	if _, out, _ := runZlog(t, "", file); !strings.Contains(unwrap(out), "reset this controller and add it back") {
 		t.Error(out)
 	}
 }

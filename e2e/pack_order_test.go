@@ -1,0 +1,174 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// destroys matches a step that discards a controller's data or a router's certificates, or refers to one that does.
+var destroys = regexp.MustCompile(`\$ .*(mv ctrl-ha\.db|re-enroll edge-router|(restore|init)-from-db|` +
+	`recipe-(rejoin-node|fresh-data|enrol-router))`)
+
+func TestPackOrder_DefaultAnswerHasTheWholeRepair(t *testing.T) {
+	t.Parallel()
+	needed := func(steps []diagnosis.Step) (n int) {
+		for _, st := range steps {
+			isHeading := st.Command == "" && strings.HasSuffix(st.Do, ":")
+			if !isHeading && st.Purpose != diagnosis.ToPrevent && st.Purpose != diagnosis.ToInvestigate {
+				n += max(1, st.Collapsed)
+			}
+		}
+		return n
+	}
+	for _, p := range packProcedures(t) {
+		r := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{ID: p.id, Title: p.id, Remediation: p.steps}}}
+		if got, want := needed(summary.ForFinding(r, &r.Diagnoses[0]).NextSteps()), needed(p.steps); got != want {
+			t.Errorf("%s: the answer covers %d of %d steps", p.id, got, want)
+		}
+	}
+}
+
+func TestPackOrder_BackupsAndChoicesPrecedeDestruction(t *testing.T) {
+	t.Parallel()
+	prepares := regexp.MustCompile(`^(Back up|Choose|Export the|Compare the exports)|^(If|To) [^.]*\binstead\b`)
+	// These exclude the reset of one of several members, which states that condition itself.
+	isForSoleController := regexp.MustCompile(`^If this is (the (cluster's )?only member|a standalone)`)
+	seen := 0
+	for _, p := range packProcedures(t) {
+		if indexStep(p.steps, destroys) < 0 {
+			continue
+		}
+		seen++
+		for _, version := range releaseSeries {
+			steps := stepsForVersion(p.steps, version)
+			first := indexStep(steps, destroys)
+			for i := first + 1; first >= 0 && i < len(steps); i++ {
+				if do := steps[i].Do; prepares.MatchString(do) && !isForSoleController.MatchString(do) {
+					t.Errorf("%s, %s: %q follows %q", p.id, version, do, steps[first].Do)
+				}
+			}
+		}
+	}
+	if seen < 50 {
+		t.Errorf("only %d procedures destroy something", seen)
+	}
+}
+
+func TestPackOrder_BackupPrecedesRemovalForReset(t *testing.T) {
+	t.Parallel()
+	removes, backsUp := regexp.MustCompile(`^Remove .* cluster remove`), regexp.MustCompile(`\$ .*snapshot-db`)
+	seen := 0
+	for _, p := range packProcedures(t) {
+		if i := indexStep(p.steps, removes); i >= 0 && indexStep(p.steps[i:], destroys) >= 0 {
+			if seen++; indexStep(p.steps[:i], backsUp) < 0 {
+				t.Errorf("%s removes and resets a member without a backup", p.id)
+			}
+		}
+	}
+	if seen < 5 {
+		t.Errorf("only %d procedures remove and reset a member", seen)
+	}
+}
+
+func TestPackOrder_CheckPrecedesTheStepThatItForbids(t *testing.T) {
+	t.Parallel()
+	forbids, seen := regexp.MustCompile("(?i)do not [^.]* logged `([^`]+)`"), 0
+	for _, p := range packProcedures(t) {
+		for i, st := range p.steps {
+			if m := forbids.FindStringSubmatch(st.Danger); m != nil {
+				if seen++; indexStep(p.steps[:i], regexp.MustCompile(regexp.QuoteMeta(m[1]))) < 0 {
+					t.Errorf("%s: no step looks for %q before %q", p.id, m[1], st.Do)
+				}
+			}
+		}
+	}
+	if seen < 5 {
+		t.Errorf("only %d warnings depend on a logged message", seen)
+	}
+}
+
+func TestPackOrder_InvalidatedRouterIsEnrolled(t *testing.T) {
+	t.Parallel()
+	invalidates := regexp.MustCompile(`\$ .*re-enroll edge-router`)
+	enrolls, seen := regexp.MustCompile(`router enroll|ZITI_ENROLL_TOKEN|enroll with it`), 0
+	for _, p := range packProcedures(t) {
+		if i := indexStep(p.steps, invalidates); i >= 0 {
+			if seen++; indexStep(p.steps[i:], enrolls) < 0 {
+				t.Errorf("%s never enrolls the router", p.id)
+			}
+		}
+	}
+	if seen < 5 {
+		t.Errorf("only %d procedures invalidate a router's certificates", seen)
+	}
+}
+
+func TestPackOrder_ThreeBootstrappedControllers(t *testing.T) {
+	t.Parallel()
+	steps := remediation(t, "testdata/founding/joined-three")
+	first := slices.IndexFunc(steps, func(st diagnosis.Step) bool { return st.Impact != "" || strings.Contains(st.Command, "cluster remove") })
+	if first < 0 {
+		t.Fatal("no controller is removed")
+	}
+	for _, node := range []string{"ctrl1", "ctrl2", "ctrl3"} {
+		if !slices.ContainsFunc(steps[:first], func(st diagnosis.Step) bool {
+			return strings.HasPrefix(st.Machine, node) && strings.Contains(st.Command, "snapshot-db")
+		}) {
+			t.Errorf("%s is not backed up", node)
+		}
+	}
+	checkText(t, stepsText(steps[:first]), `hostname of ctrl2.*Choose which.*transfer-leadership ctrl3`, "")
+	checkText(t, stepsText(steps[first:]), `Reset ctrl2 too`, `is not a voter`)
+}
+
+func TestPackOrder_FailedExportStopsTheComparison(t *testing.T) {
+	t.Parallel()
+	if _, err := exec.LookPath("jq"); err != nil {
+		t.Skip("jq is not installed")
+	}
+	steps := remediation(t, "testdata/logs/two-bootstrapped-join")
+	steps = steps[indexStep(steps, regexp.MustCompile(`^Export the entities`)):]
+	const works = `echo '{"data":[{"id":"a","name":"anna"}]}'`
+	for name, second := range map[string]string{
+		"login fails":    `return 1`,
+		"list times out": `test "$3" != identities && ` + works,
+		"error response": `test "$3" = cas && echo '{"error":{}}' && return 1; ` + works,
+	} {
+		dir := t.TempDir()
+		run := func(ziti string, st diagnosis.Step) (string, error) {
+			sh := exec.Command("sh", "-c", "ziti() { "+ziti+"; }; "+st.Command)
+			sh.Dir, sh.Env = dir, append(os.Environ(), "MY_PORT=1280")
+			out, err := sh.CombinedOutput()
+			return string(out), err
+		}
+		if out, err := run(works, steps[0]); err != nil {
+			t.Fatalf("%v: %s", err, out)
+		}
+		if _, err := run(second, steps[1]); err == nil {
+			t.Errorf("%s: the export succeeded", name)
+		}
+		if out, err := run(works, steps[2]); err == nil || !matchesPattern(`^second-\S+ is incomplete.*\n$`, out) {
+			t.Errorf("%s: the comparison returned %v: %s", name, err, out)
+		}
+	}
+}
+
+// Only the log of the moved member, ctrl3, has the startup that shows the 1.x package.
+func TestPackOrder_MoveAsksAnotherMemberAndReachesItsAgent(t *testing.T) {
+	t.Parallel()
+	steps := remediation(t, logsIn(t, filepath.Join("testdata", "raft", "moved"))...)
+	checkText(t, stepsText(steps), `was a mistake.*mount namespace.*cluster list.*cluster add`, "")
+	for _, st := range steps {
+		if strings.HasPrefix(st.Machine, "ctrl3") && strings.Contains(st.Command, "cluster list") {
+			t.Errorf("the moved member is asked for the leader: %+v", st)
+		}
+	}
+}
