@@ -68,7 +68,6 @@ func dialCommand(e *env) *cobra.Command {
 		}
 		e.warnUnobserved(o.Result)
 		e.input = newGivenInput(cc, in, args)
-		o.Result = e.input.fillSteps(o.Result)
 		if service == "" {
 			return e.listDials(outs, o, in.node)
 		}
@@ -100,6 +99,8 @@ func (e *env) listDials(outs []output, o *analysis.Outcome, node string) error {
 // reportDial reports on the dials of one service.
 func (e *env) reportDial(outs []output, o *analysis.Outcome, service, node string) error {
 	d := o.DialReport(service, node)
+	e.input.fillFinding(d.Diagnosis)
+	e.input.fillFinding(d.Incident)
 	switch {
 	case o.ReadFailed || d.Status == diagnosis.NoDials:
 		e.exitCode = exitError

@@ -87,7 +87,8 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 		shown = clusters
 	}
 	e.exitCode = fleetExitCode(shown, limit)
-	e.readNothing = !slices.ContainsFunc(clusters, func(c fleet.Cluster) bool { return c.Error == "" || c.Fetched > 0 })
+	wasRead := func(c fleet.Cluster) bool { return c.Error == "" || c.Fetched > 0 }
+	e.readNothing = !slices.ContainsFunc(clusters, wasRead)
 	err = e.writeOutputs(outs, func(format string) error {
 		switch {
 		case format == "json":

@@ -67,20 +67,24 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 
 // fillSteps returns a copy of r whose commands name the input. The copy must not be redacted and shared.
 func (g givenInput) fillSteps(r *diagnosis.Result) *diagnosis.Result {
-	if g.arguments == "" {
-		return r
-	}
 	filled := *r
 	filled.Diagnoses = slices.Clone(r.Diagnoses)
 	for i := range filled.Diagnoses {
-		d := &filled.Diagnoses[i]
-		d.Remediation = slices.Clone(d.Remediation)
-		for k := range d.Remediation {
-			if step := &d.Remediation[k]; strings.Contains(step.Command, inputVariable) {
-				step.Command = strings.ReplaceAll(step.Command, inputVariable, g.arguments)
-				step.Do = strings.TrimSpace(step.Do + " " + g.note)
-			}
-		}
+		g.fillFinding(&filled.Diagnoses[i])
 	}
 	return &filled
+}
+
+// fillFinding gives d, which may be nil, a copy of its steps whose commands name the input.
+func (g givenInput) fillFinding(d *diagnosis.Diagnosis) {
+	if d == nil || g.arguments == "" {
+		return
+	}
+	d.Remediation = slices.Clone(d.Remediation)
+	for i := range d.Remediation {
+		if step := &d.Remediation[i]; strings.Contains(step.Command, inputVariable) {
+			step.Command = strings.ReplaceAll(step.Command, inputVariable, g.arguments)
+			step.Do = strings.TrimSpace(step.Do + " " + g.note)
+		}
+	}
 }
