@@ -29,6 +29,9 @@ func readFixtureLines(t *testing.T, name string) map[string][]string {
 func alarmsIn(t *testing.T, fixture string, flags ...string) []diagnosis.Diagnosis {
 	t.Helper()
 	logs, _ := filepath.Glob(filepath.Join("..", fixture, "*.log*"))
+	if info, err := os.Stat(filepath.Join("..", fixture)); err == nil && !info.IsDir() {
+		logs = []string{filepath.Join("..", fixture)}
+	}
 	if len(logs) == 0 {
 		t.Fatalf("%s has no logs; if it was renamed, rename it in %s too", fixture, releasedDir)
 	}
@@ -70,7 +73,7 @@ func TestReleased_FiltersFollowFindings(t *testing.T) {
 			answers[fixture] = append(answers[fixture], ids...)
 		}
 	}
-	if len(answers) < 60 {
+	if len(answers) < 130 {
 		t.Fatalf("only %d fixtures", len(answers))
 	}
 	corrected := readFixtureLines(t, releasedDir+"corrected.txt")
@@ -140,6 +143,7 @@ func TestReleased_FormerIDHidesOnlyWhatItReported(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ fixture, skip, want string }{
 		{"testdata/raft/dead-voter-then-stop", "leaderless-threshold,cluster-peer-not-connected,peer-timeout", "quorum-loss"},
+		{"testdata/raft/dead-voter-then-stop", "member-down,network-partition", "quorum-loss"},
 		{"testdata/raft/voter-off", "peer-timeout", "member-down"},
 	} {
 		if left := alarmsIn(t, c.fixture, "--skip", c.skip); len(left) == 0 || left[0].ID != c.want {

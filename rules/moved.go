@@ -6,6 +6,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -23,6 +25,26 @@ type Move struct {
 	Quotes string `yaml:"quotes"`
 	// Unless goes with Was. A finding that also quotes one of these signatures was not reported as From.
 	Unless []string `yaml:"unless"`
+	// Members goes with Was. It is what the finding's member table must show, in place of a quote of From.
+	Members string `yaml:"members"`
+}
+
+// memberTests has a test of the member table for each value of Move.Members.
+var memberTests = map[string]func([]diagnosis.Member) bool{
+	"away":        anyMember(func(m diagnosis.Member) bool { return m.State.IsAway() }),
+	"crashed":     anyMember(func(m diagnosis.Member) bool { return m.State == diagnosis.MemberCrashed }),
+	"unreachable": anyMember(func(m diagnosis.Member) bool { return m.State == diagnosis.MemberSilent }),
+	"cut-off":     anyMember(isCutOff),
+	"all-connected": func(all []diagnosis.Member) bool {
+		return generic.Every(all,
+			func(m diagnosis.Member) bool { return m.State == diagnosis.MemberRunning && !isCutOff(m) })
+	},
+}
+
+func isCutOff(m diagnosis.Member) bool { return len(m.UnreachableFrom) > 0 }
+
+func anyMember(test func(diagnosis.Member) bool) func([]diagnosis.Member) bool {
+	return func(all []diagnosis.Member) bool { return slices.ContainsFunc(all, test) }
 }
 
 // The values of Move.Was.
@@ -38,8 +60,10 @@ func (mv *Move) readNode(d *decoder, n *yaml.Node) {
 	switch {
 	case mv.Was != "" && mv.Was != wasCause && mv.Was != wasSymptom:
 		d.fail(n, "move to %q: was must be %s or %s, not %q", mv.To, wasCause, wasSymptom, mv.Was)
-	case mv.Was == "" && (mv.Quotes != "" || len(mv.Unless) > 0):
-		d.fail(n, "move to %q: quotes and unless need was", mv.To)
+	case mv.Was == "" && (mv.Quotes != "" || mv.Members != "" || len(mv.Unless) > 0):
+		d.fail(n, "move to %q: quotes, members and unless need was", mv.To)
+	case mv.Members != "" && memberTests[mv.Members] == nil:
+		d.fail(n, "move to %q: members must be %s", mv.To, textutil.Or(textutil.SortedKeys(memberTests)))
 	case mv.Was != "" && len(mv.Texts) > 0:
 		d.fail(n, "move to %q: use either was or texts", mv.To)
 	}
@@ -88,7 +112,11 @@ func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
 		if mv.Was == "" || mv.To != d.ID {
 			continue
 		}
-		if quotes(cmp.Or(mv.Quotes, mv.From)) && !slices.ContainsFunc(mv.Unless, quotes) {
+		holds := quotes(cmp.Or(mv.Quotes, mv.From))
+		if test := memberTests[mv.Members]; test != nil {
+			holds = (holds || mv.Quotes == "") && d.Members != nil && test(d.Members.Members)
+		}
+		if holds && !slices.ContainsFunc(mv.Unless, quotes) {
 			former[mv.Was] = append(former[mv.Was], s.AllIDs(mv.From)...)
 		}
 	}
@@ -208,11 +236,14 @@ func (s *Set) applyMoves() {
 	}
 }
 
-// applyDiagnosisMoves extends to each diagnosis that was split from another whether users disabled that one, and the
-// severity that they gave it.
+// applyDiagnosisMoves extends to each diagnosis that was split from another rule whether users disabled that rule, and
+// the severity that they gave it.
 func (s *Set) applyDiagnosisMoves() {
 	for _, mv := range s.moves {
 		keys, from, to := s.overridden[mv.From], s.diagByID[mv.From], s.diagByID[mv.To]
+		if sig := s.Signature(mv.From); from == nil && sig != nil {
+			from = &Diagnosis{Enabled: sig.Enabled, Severity: sig.Severity}
+		}
 		if from == nil || to == nil || len(mv.Texts) > 0 || mv.Was != "" {
 			continue
 		}

@@ -6,6 +6,7 @@
 #   was: cause    `to` now quotes the lines of `from`, which led the answer. Filters for `from` select and hide it.
 #   was: symptom  The same, but `from` was reported beside the cause. --only selects `to`, and nothing hides it.
 #   quotes        With `was`: the signature that the finding must quote, if `from` is a diagnosis.
+#   members       With `was`: one member is `away`, `crashed`, `unreachable` or `cut-off`, or they are `all-connected`.
 #   unless        With `was`: a finding that also quotes one of these signatures was not reported as `from`.
 version: 1
 
@@ -25,10 +26,10 @@ moved:
       - 'error loading advertiseAddress for [ctrl/options'
       - 'for [ctrl/options/advertiseAddress'
   - {from: advisor-common-routers-offline, to: common-edge-routers-offline}
-  - {from: advisor-identity-without-router, to: policies-assign-no-common-router}
-  - {from: advisor-no-common-router, to: policies-assign-no-common-router}
+  - {from: advisor-identity-without-router, to: policies-assign-no-common-router, texts: ['problem=identity']}
+  - {from: advisor-no-common-router, to: policies-assign-no-common-router, texts: ['problem=pair']}
   - {from: advisor-no-service-policy, to: policies-grant-no-access}
-  - {from: advisor-service-without-router, to: policies-assign-no-common-router}
+  - {from: advisor-service-without-router, to: policies-assign-no-common-router, texts: ['problem=service']}
   - {from: agent-op-failed, to: cli-join-node-not-empty, texts: ['error performing cluster']}
   - {from: agent-op-failed, to: cli-not-clustered, texts: ['error performing init.edge']}
   - {from: alpn-no-handler, to: client-tls-handshake-failed, texts: ['not handler for requested protocols']}
@@ -941,3 +942,14 @@ moved:
   - {from: peer-timeout, to: member-down, was: symptom}
   - {from: peer-timeout, to: quorum-loss, was: symptom}
   - {from: raft-leadership-lost-committing, to: network-partition, was: symptom}
+  - {from: non-member-disconnect, to: removed-member-still-running, was: symptom}
+
+  # Findings about one member or link that are now part of a finding about the cluster. Whoever accepted the loss of a
+  # member has not accepted the loss of quorum, so most of these only select.
+  - {from: leaderless-threshold, to: quorum-loss, was: cause, quotes: leaderless-threshold, members: all-connected}
+  - {from: network-partition, to: quorum-loss, was: cause, members: cut-off}
+  - {from: killed-without-trace, to: member-down, was: cause, quotes: raft-updating-config, members: crashed}
+  - {from: killed-without-trace, to: quorum-loss, was: symptom, members: crashed}
+  - {from: leaderless-threshold, to: quorum-loss, was: symptom}
+  - {from: member-down, to: quorum-loss, was: symptom, members: away}
+  - {from: network-partition, to: quorum-loss, was: symptom, members: unreachable}

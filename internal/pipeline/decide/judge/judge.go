@@ -75,7 +75,9 @@ func Checks(candidates []*finding.Candidate) []*finding.Judged {
 	all := finding.NewJudged(candidates)
 	for _, c := range all {
 		nodes := map[string]bool{}
+		var values []*event.Match // what each failure found, in the form of a line
 		for _, one := range append([]*finding.Judged{c}, c.JudgedOthers...) {
+			values = append(values, one.Outcome.Fact().Because...)
 			if one.Rule != nil {
 				one.Best = solutions(one)[0]
 				one.Nodes = one.Outcome.Nodes[:1]
@@ -87,6 +89,7 @@ func Checks(candidates []*finding.Candidate) []*finding.Judged {
 			}
 		}
 		c.Nodes = textutil.SortedKeys(nodes)
+		c.LineIDs = c.Scope.Rules.LineIDs(c.ID, values)
 	}
 	return all
 }
