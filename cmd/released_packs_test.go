@@ -49,6 +49,19 @@ func TestReleased_CopyOfPackLoads(t *testing.T) {
 	})
 }
 
+// Some of its signatures have since been narrowed, and given no-match samples.
+func TestReleased_CopyOfPackPassesSamples(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	set, err := builtin.Load(builtinPack, releasedPack(t, releasedDir+"98978c18/"))
+	must(t, err)
+	for _, r := range set.RunSamples(ruletest.NewParseFunc(t.Context(), nil), nil, nil) {
+		if r.Failure != "" {
+			t.Errorf("%s: %s: %s", r.Signature, r.Failure, r.Sample)
+		}
+	}
+}
+
 // exampleLines returns the samples of every signature, and a line for each of its texts.
 func exampleLines(t *testing.T, set *rules.Set) []string {
 	verb := regexp.MustCompile(`%[-+#\d.]*[a-zA-Z]`)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.yaml.in/yaml/v3"
+
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
@@ -18,8 +20,11 @@ var formerQuestions = map[string]SharedCause{
 	"reason": ErrorUnknown, "peer-reason": PeerErrorUnknown, "running": Stopped, "recovery": "not " + Resolved,
 }
 
-// ownCause is the ID of the cause that a step has if it tests the line itself.
-const ownCause = "its-own-condition"
+// The IDs of the causes that a step has if it tests the line itself, with a key or with its opening words.
+const (
+	ownCause     = "its-own-condition"
+	openingCause = "its-opening-words"
+)
 
 // upgrade moves the former conditions of a cause into its `if`.
 func (c *Cause) upgrade() {
@@ -37,6 +42,7 @@ func (c *Cause) upgrade() {
 
 // upgradeConditions moves the former conditions of a step into its `for`.
 func (s *RemediationStep) upgradeConditions() {
+	hasOnlyFormerKeys := s.Purpose == "" && len(s.For) == 0
 	s.For = append(s.For, formerStates(s.Stage, s.Assumes)...)
 	if s.Finds != "" {
 		s.For = append(s.For, string(cmp.Or(formerQuestions[s.Finds], SharedCause(s.Finds))))
@@ -50,11 +56,32 @@ func (s *RemediationStep) upgradeConditions() {
 		g.Text, g.NotText, g.Field = nil, nil, nil
 	}
 	if rest, texts := cutOpeningCondition(s.Do, ", "); texts != nil && len(own.If.Text) == 0 {
-		s.Do, own.If.Text = Capitalize(rest), texts
+		s.Do, s.For = Capitalize(rest), append(s.For, openingCause)
+		s.Causes = append(s.Causes, Cause{ID: openingCause, If: &Guard{Text: texts}})
 	}
 	if len(own.ConfirmedBy) > 0 || own.If.clause() != "" {
 		s.For, s.Causes = append(s.For, ownCause), append(s.Causes, own)
 	}
+	s.Translated = hasOnlyFormerKeys && len(s.For) > 0
+}
+
+// A stepList is a kind of list of steps.
+type stepList int
+
+const (
+	lineAdvice     stepList = iota // of a signature or a reason
+	procedureSteps                 // of a diagnosis, a fault or a recipe
+)
+
+// keepsPlace reports whether a step stays where it was written although its cause is confirmed. The former conditions
+// only select a step, except that `if` and `confirmed-by` move it forward in the advice for a line.
+func (l *LineContext) keepsPlace(st *RemediationStep, kind stepList) bool {
+	own := st.cause(ownCause)
+	if !st.Translated || kind == procedureSteps || own == nil {
+		return st.Translated
+	}
+	truth, _ := l.judgeCause(own)
+	return truth != Confirmed
 }
 
 func formerStates(stage, assumes string) (states []string) {
@@ -74,7 +101,7 @@ func withStepsAfterRecovery(steps, after []RemediationStep) []RemediationStep {
 	}
 	for i := range after {
 		after[i].For = append(after[i].For, string(Resolved))
-		after[i].Purpose = diagnosis.ToInvestigate
+		after[i].Purpose, after[i].Translated = diagnosis.ToInvestigate, true
 	}
 	return append(steps, after...)
 }
@@ -90,6 +117,44 @@ func (dg *Diagnosis) upgradeSteps() {
 		dg.Remedy.set(append(slices.DeleteFunc(dg.Remedy.Get(), prevents), advice))
 	}
 	dg.AfterRecovery, dg.Prevention = Lazy[[]RemediationStep]{}, ""
+}
+
+// inheritLaterSteps completes the override n, if its remedy does not say which steps are for a resolved incident. Such
+// a remedy replaces only the repair, so the inherited steps that find the cause and that prevent it remain.
+func (dg *Diagnosis) inheritLaterSteps(inherited []RemediationStep, n *yaml.Node) {
+	remedy := mappingValue(n, "remedy")
+	if remedy == nil || len(inherited) == 0 {
+		return
+	}
+	steps := dg.Remedy.Get()
+	count := 1 // a single step needs no list
+	if remedy.Kind == yaml.SequenceNode {
+		count = len(remedy.Content)
+	}
+	written := steps[:min(count, len(steps))] // upgradeSteps appends the others
+	if slices.ContainsFunc(written, func(st RemediationStep) bool { return st.Purpose != "" || st.isFor(Resolved) }) {
+		return
+	}
+	var kept []RemediationStep
+	for _, st := range inherited {
+		prevents := st.Purpose == diagnosis.ToPrevent
+		switch {
+		case st.Risky, prevents && mappingValue(n, "prevention") != nil:
+		case prevents && st.Command == "" && st.Recipe == "":
+			kept = append(kept, st)
+		case mappingValue(n, "after-recovery") != nil:
+		case prevents, st.Purpose == diagnosis.ToInvestigate, st.isFor(Resolved):
+			textutil.AppendUnique(&st.For, string(Resolved))
+			kept = append(kept, st)
+		}
+	}
+	if len(kept) == 0 {
+		return
+	}
+	for i := range written {
+		textutil.AppendUnique(&written[i].For, string("not "+Resolved))
+	}
+	dg.Remedy.set(append(steps, kept...))
 }
 
 // quoteOpening and ifOpening match opening words that are a condition: "`EOF`: the peer hung up", "With `EOF`, …".

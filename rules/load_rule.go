@@ -72,6 +72,8 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 			// The steps would hide the user's remedy, which may predate them.
 			sig.Steps = Lazy[[]RemediationStep]{}
 		}
+		isOverride := len(sig.files) > 0
+		sig.staleNoMatch = (sig.staleNoMatch || isOverride && redefinesMatching(n)) && mappingValue(n, "samples") == nil
 		l.d.read(n, sig)
 		if mappingValue(n, "capture") != nil {
 			sig.Capture = mergeCaptures(sig.Capture, inherited)
@@ -93,12 +95,20 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 	}
 }
 
+// redefinesMatching reports whether the override n changes which lines a signature matches.
+func redefinesMatching(n *yaml.Node) bool {
+	return slices.ContainsFunc([]string{"when", "unless", "texts", "frames", "panic"},
+		func(key string) bool { return mappingValue(n, key) != nil })
+}
+
 func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
 	if !l.file.Builtin && l.set.byID[id] == nil { // the keys of a signature with the same ID must stay its own
 		l.set.recordOverride(id, n)
 	}
 	dg := copyOf(l.set.diagByID[id])
+	inherited := dg.Remedy.Get()
 	l.d.read(n, dg)
+	dg.inheritLaterSteps(inherited, n)
 	dg.files = append(slices.Clip(dg.files), l.file.Name)
 	l.set.diagByID[id] = dg
 }

@@ -128,7 +128,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	if r != nil {
 		m.Title, m.Summary, m.SeeAlso = Capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
-		steps, _ := at.selectSteps(at.offered(r.Steps.Get()))
+		steps, _ := at.selectSteps(at.offered(r.Steps.Get()), lineAdvice)
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
 		namesCause = len(confirmed) > 0 || r.Class != "" && r.Class != Refused && r.Class != Silence
 		at.settle(string(ErrorUnknown), Refuted)
@@ -164,7 +164,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Summary = "The message does not show its cause. One possibility: " + asSentence(sig.Title) + " " + m.Summary
 	}
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
-	steps, first := at.selectSteps(at.offered(sig.Steps.Get()))
+	steps, first := at.selectSteps(at.offered(sig.Steps.Get()), lineAdvice)
 	// A confirmed cause that brings its own fix excludes the steps for the other causes.
 	if len(confirmed) > 0 && slices.ContainsFunc(steps[:first], s.acts) && (r == nil || r.Class == "") {
 		steps, m.Steps = append(steps[:first:first], generic.Filter(steps[first:], func(st RemediationStep) bool {

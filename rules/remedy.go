@@ -196,9 +196,9 @@ func (s *Set) Steps(list []RemediationStep, value ValueFunc, at LineContext) []d
 	return at.fillFromLine(at.applicableSteps(list), value)
 }
 
-// applicableSteps is selectSteps without the count.
+// applicableSteps is selectSteps for a procedure.
 func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep {
-	steps, _ := l.selectSteps(list)
+	steps, _ := l.selectSteps(list, procedureSteps)
 	return steps
 }
 

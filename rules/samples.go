@@ -32,6 +32,9 @@ func (s *Set) RunSamples(read, unfiltered ParseFunc, files map[string]bool) []Sa
 			failure := s.checkSample(sig, text, read, unfiltered, true)
 			out = append(out, SampleResult{sig.ID, sig.pos.String(), "match", text, failure})
 		}
+		if sig.staleNoMatch {
+			continue
+		}
 		for _, text := range sig.Samples.Get().NoMatch {
 			failure := s.checkSample(sig, text, read, unfiltered, false)
 			out = append(out, SampleResult{sig.ID, sig.pos.String(), "not match", text, failure})

@@ -26,6 +26,8 @@ type RemediationStep struct {
 	For    []string `yaml:"for" json:",omitempty"`   // the causes that it is for: "a", "a or b", "not a"
 	Risky  bool     `yaml:"risky" json:",omitempty"` // it widens access, grants privileges or deletes something
 	Causes []Cause  `yaml:"-" json:",omitempty"`     // the rule's own causes in For; see bindCauses
+	// Translated is set if For comes from former keys; see keepsPlace.
+	Translated bool `yaml:"-" json:",omitempty"`
 
 	// Each of these is Do with a purpose.
 	Restore     string `yaml:"restore" json:"-"`     // an instruction that brings the service back, whatever the cause
@@ -122,7 +124,7 @@ func (s RemediationStep) withOpenTests(form, tests Guard) RemediationStep {
 
 // selectSteps returns the steps that the logs do not rule out, with only their open conditions, and how many at the
 // front are for a confirmed cause. No step moves ahead of one with a risk or of a recipe, which it may depend on.
-func (l *LineContext) selectSteps(list []RemediationStep) (steps []RemediationStep, confirmed int) {
+func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps []RemediationStep, confirmed int) {
 	movable := true
 	lastCheck := -1 // the check that the last of steps is or follows
 	for i, st := range list {
@@ -138,7 +140,7 @@ func (l *LineContext) selectSteps(list []RemediationStep) (steps []RemediationSt
 			lastCheck = i
 		}
 		hasRisk := st.Risky || st.Warning != "" || st.Impact != "" || st.Recipe != ""
-		isConfirmed := truth == Confirmed && st.If.clause() == ""
+		isConfirmed := truth == Confirmed && st.If.clause() == "" && !l.keepsPlace(&st, kind)
 		switch isNext := confirmed == len(steps); {
 		case isNext && (isConfirmed || isDecided):
 			steps, confirmed = append(steps, st), confirmed+1

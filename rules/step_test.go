@@ -32,9 +32,9 @@ func TestSteps_Selection(t *testing.T) {
 			map[SharedCause]Truth{Stopped: Confirmed}, "B C"},
 
 		// The former keys.
-		{"if.text", `[{do: A}, {do: B, if: {text: full}}, {do: C, if: {text: denied}}]`, "denied", nil, "C A"},
+		{"if.text", `[{do: A}, {do: B, if: {text: full}}, {do: C, if: {text: denied}}]`, "denied", nil, "A C"},
 		{"if.not-text", `[{do: A, if: {not-text: denied}}, {do: B, if: {not-text: full}}]`, "denied", nil, "B"},
-		{"confirmed-by", `[{do: A}, {do: B, confirmed-by: full}, {do: C, confirmed-by: denied}]`, "denied", nil, "C A B"},
+		{"confirmed-by", `[{do: A}, {do: B, confirmed-by: full}, {do: C, confirmed-by: denied}]`, "denied", nil, "A B C"},
 		{"opening words", `[{do: "With 'full', a"}, {do: "With 'denied', b"}]`, "denied", nil, "B"},
 		{"assumes and finds", `[{do: A, assumes: server-down}, {do: B, finds: recovery}, {do: C, finds: reason}]`, "x",
 			map[SharedCause]Truth{ServerDown: Refuted, Resolved: Confirmed}, "C"},
@@ -61,6 +61,48 @@ func TestSteps_FormerKeysOfDiagnosis(t *testing.T) {
 		}
 		if strings.Join(got, " ") != want {
 			t.Errorf("resolved is %d: got %q, want %q", truth, got, want)
+		}
+	}
+}
+
+func TestSteps_FormerConditionsMoveOnlyAdviceForALine(t *testing.T) {
+	for step, want := range map[string]string{ // the first step of a signature, and of a diagnosis
+		`{do: B, if: {text: denied}}`:                  "BA",
+		`{do: B, confirmed-by: denied}`:                "BA",
+		`{do: "With 'denied', b"}`:                     "AA",
+		`{do: "With 'denied', b", confirmed-by: full}`: "AA",
+		`{do: B, assumes: server-down}`:                "AA",
+		`{do: B, finds: running}`:                      "AA",
+		`{do: B, for: stopped}`:                        "BB",
+		`{repair: B, if: {text: denied}}`:              "BB",
+	} {
+		sig := decoded[Signature](t, "{steps: [{do: A}, "+step+"]}")
+		at := LineContext{set: newSet(), Text: "denied", Shows: func(SharedCause, string) Truth { return Confirmed }}
+		advice, _ := at.selectSteps(sig.Steps.Get(), lineAdvice)
+		if got := advice[0].Do + at.applicableSteps(sig.Steps.Get())[0].Do; got != want {
+			t.Errorf("%s: got %s, want %s", step, got, want)
+		}
+	}
+}
+
+func TestSteps_OverriddenRemedyKeepsLaterSteps(t *testing.T) {
+	const base = `diagnoses: [{id: mesh-lost, remedy: [{repair: Fix.}, {investigate: Look.}, {prevent: Avoid.}]}]`
+	for keys, want := range map[string]string{ // while ongoing, and once resolved
+		`remedy: [{do: Own.}]`:                               "Own.Avoid. Look.Avoid.",
+		`remedy: [{do: Own.}], prevention: Plan.`:            "Own.Plan. Look.Plan.",
+		`remedy: [{do: Own.}], after-recovery: [{do: Ask.}]`: "Own.Avoid. Ask.Avoid.",
+		`remedy: [{investigate: Own.}]`:                      "Own. Own.",
+	} {
+		s := loadWithBase(t, base, "diagnoses: [{id: mesh-lost, "+keys+"}]")
+		var got [2]string
+		for i, resolved := range []Truth{Refuted, Confirmed} {
+			at := LineContext{Shows: func(SharedCause, string) Truth { return resolved }}
+			for _, st := range s.Steps(s.Diagnosis("mesh-lost").Remedy.Get(), noValues, at) {
+				got[i] += st.Do
+			}
+		}
+		if strings.Join(got[:], " ") != want {
+			t.Errorf("%s: got %q, want %q", keys, got, want)
 		}
 	}
 }
