@@ -93,7 +93,11 @@ func TestSteps_WaitNoLessThanHasPassed(t *testing.T) {
 	messages := readRowFile[string](t, "messages")
 	for entry, waits := range map[string]bool{"09:00..09:00:30/10s session-lost": true, "09:00..09:11/10s session-lost": false} {
 		r := diagnoseFiles(t, oneLog("", "07:00 tunneler-starts anna er1", entry).files(t, messages))
-		if step := r.Diagnoses[0].Remediation[0].Do; strings.HasPrefix(step, "Wait") != waits {
+		steps := r.Diagnoses[0].Remediation
+		if r.Diagnoses[0].Caveat != "" { // the step that confirms it comes first
+			steps = steps[1:]
+		}
+		if step := steps[0].Do; strings.HasPrefix(step, "Wait") != waits {
 			t.Errorf("%s: the first step is %q", entry, step)
 		}
 	}

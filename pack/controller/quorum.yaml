@@ -303,7 +303,7 @@ diagnoses:
           - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: ""}}
       - name: the unreachable voters may have a leader
         confidence: possible
-        headline: '{node} has no leader: {missing-members}'
+        headline: '{node} has no leader, and quorum may be lost: {missing-members}'
         summary: >-
           {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
           {node} from a loss of quorum.
@@ -311,7 +311,7 @@ diagnoses:
           - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "no"}}
       - name: the unreachable voters may have had a leader
         confidence: possible
-        headline: '{node} had no leader for {duration}: {missing-members}'
+        headline: '{node} had no leader for {duration}, and quorum may have been lost: {missing-members}'
         summary: >-
           {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
           {node} from a loss of quorum.
@@ -498,7 +498,7 @@ diagnoses:
       - name: connection drops repeatedly
         confidence: possible
         severity: warning
-        headline: The connection between {node} and {peer} keeps timing out
+        headline: The connection between {node} and {peer} keeps timing out, which may be a network fault
         summary: '{node} repeatedly closed its connection to {peer} after missed heartbeats.'
         steps:
           - {see: other-controller-silent, at: node, as: silent, times: 4, in: 15m, bind: {peer: peer}}

@@ -123,7 +123,7 @@ diagnoses:
       - cause: The client is not meant to have access.
         check: its users do not need the service.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    when: [{confidence: possible, steps: [{see: "fact:service-not-offered", as: lack}]}]
+    when: [{confidence: possible, headline: 'A client may be missing access to a service that other identities use', steps: [{see: "fact:service-not-offered", as: lack}]}]
 
   - id: dial-no-policy
     title: Dial denied by service policy
@@ -369,7 +369,6 @@ diagnoses:
   - id: dial-never-left-client
     title: Client's tunneler intercepted no connections to the service
     layer: bind
-    headline: "{dial.client} intercepted no connections to service {dial.service}"
     program: any
     kind: fault
     severity: error
@@ -392,7 +391,7 @@ diagnoses:
       - cause: No user has tried to connect.
         check: ask the device's users.
     references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]
-    when: [{confidence: possible, steps: [{see: "fact:dial-fails", as: dial, where: {why: not-caught}}]}]
+    when: [{confidence: possible, headline: '{dial.client} may not be intercepting connections to service {dial.service}', steps: [{see: "fact:dial-fails", as: dial, where: {why: not-caught}}]}]
 
   - id: dial-key-unknown-to-router
     title: Router does not have the controller's signing key

@@ -304,6 +304,8 @@ diagnoses:
       # step, by which time it has normally loaded its identities.
       - name: log ends after startup
         confidence: possible
+        headline: 'Tunneler {node} may have failed to load its identity'
+        summary: 'The tunneler found {wait.file|its identity file}, but the log ends before it is loaded.'
         blame: [node]
         steps:
           - {see: identity-awaited, at: node, as: wait}

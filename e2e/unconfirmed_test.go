@@ -1,0 +1,96 @@
+package e2e
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestUnconfirmed_BlankJoinIsNoSecondCluster(t *testing.T) {
+	t.Parallel()
+	blankJoin := jsonLine("warning", "failed to get previous log",
+		`"error":"log not found","last-index":0,"previous-index":5,`, 0)
+	for name, input := range map[string]string{
+		"with a duplicate name": blankJoin + nameNotUnique,
+		"with both errors":      blankJoin + leadershipLost + nameNotUnique,
+		"later behind":          blankJoin + logNotFound + leadershipLost,
+	} {
+		if ids := findingIDs(diagnoseJSON(t, input)); slices.Contains(ids, twoBootstraps) {
+			t.Errorf("%s: findings = %q", name, ids)
+		}
+	}
+}
+
+func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
+	t.Parallel()
+	d := diagnoseJSON(t, logNotFound+leadershipLost+nameNotUnique).Diagnoses[0]
+	checkUnconfirmed(t, &d)
+	namesReset := func(st diagnosis.Step) bool {
+		return strings.HasPrefix(st.Do, "If confirmed, ") && strings.Contains(st.Command, "recipe-rejoin-node")
+	}
+	if !strings.HasPrefix(d.Cause, "If confirmed") || !slices.ContainsFunc(d.Remediation, namesReset) {
+		t.Errorf("cause %q, steps %+v", d.Cause, d.Remediation)
+	}
+}
+
+func TestUnconfirmed_ShortExcerpts(t *testing.T) {
+	t.Parallel()
+	for _, id := range []string{"api-method-not-allowed", "api-session-rejected", "host-udp-server-refuses"} {
+		sample := builtInPack(t).Signature(id).Samples.Get().Match[0]
+		checkUnconfirmed(t, &diagnoseJSON(t, sample+"\n").Diagnoses[0])
+	}
+}
+
+func TestUnconfirmed_PossibleVariantsHaveTheirOwnHeadline(t *testing.T) {
+	t.Parallel()
+	for _, rule := range builtInPack(t).Diagnoses {
+		for _, v := range rule.When {
+			if v.Confidence == diagnosis.Possible && !rule.Symptom && !strings.Contains(v.Headline, " may ") {
+				t.Errorf("%s: variant %q has the headline %q", rule.ID, v.Name, v.Headline)
+			}
+		}
+	}
+}
+
+func TestUnconfirmed_UsersRule(t *testing.T) {
+	t.Parallel()
+	const rule = `diagnoses: [{id: site-x, title: The cache is corrupt, summary: It is., cause: A crash., kind: fault,
+  severity: critical, remedy: [{repair: Delete it., command: rm cache, risky: true, for: any}],
+  when: [{confidence: possible, steps: [{see: duplicate-name, at: node}]}]}]`
+	name := filepath.Join(t.TempDir(), "site.yaml")
+	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, out, errOut := runZlog(t, nameNotUnique, "--rules", name)
+	for _, want := range []string{
+		`The problem may be "The cache is corrupt"`, "not confirmed", "1. Confirm", "2. If confirmed, delete it",
+		"zlog rules show site-x",
+	} {
+		if !strings.Contains(out, want) || strings.Contains(out, "rm cache") {
+			t.Fatalf("want %q, and no command that deletes:\n%s%s", want, out, errOut)
+		}
+	}
+}
+
+func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
+	t.Helper()
+	headline := cmp.Or(d.Headline, d.Title)
+	if !strings.Contains(headline, "may ") {
+		t.Errorf("%s: headline %q", d.ID, headline)
+	}
+	if !d.Past() && d.ExplainedBy == "" && !d.Remediation[0].Purpose.Looks() {
+		t.Errorf("%s: first step %q", d.ID, d.Remediation[0].Do)
+	}
+	for _, st := range d.Remediation {
+		destroys := st.Impact == diagnosis.ImpactReset || st.Impact == diagnosis.ImpactRemove
+		isSafe := st.Command == "" || strings.HasPrefix(st.Command, "zlog rules show ")
+		if destroys && (!isSafe || !strings.HasPrefix(st.Do, "If confirmed, ")) {
+			t.Errorf("%s: %s\n%s", d.ID, st.Do, st.Command)
+		}
+	}
+}
