@@ -51,7 +51,7 @@ func (p *cachedPack) compile(sum string) ([]byte, error) {
 func (p *cachedPack) read(key string) (data []byte, ok bool) {
 	// Rules hold commands that an operator will paste, so root must not take them from another user's home directory.
 	info, err := os.Lstat(p.file)
-	if err != nil || !info.Mode().IsRegular() || !isPrivate(info) || info.Size() > maxCacheBytes {
+	if err != nil || !info.Mode().IsRegular() || !fileio.IsPrivate(info) || info.Size() > maxCacheBytes {
 		return nil, false
 	}
 	f, err := os.Open(p.file)
