@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // The cases combine every way to name an input with every way to name an output, including links and standard streams.
@@ -46,11 +48,12 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			setUp(t)
 			before := whole()
-			for _, in := range reads {
+			inputs := testscope.Sample(t, reads, 3)
+			if strings.Contains(command, "--follow") {
+				inputs = []string{"-"} // with a file, it would run until interrupted, and the guard runs before it starts
+			}
+			for _, in := range inputs {
 				for _, out := range writes {
-					if strings.Contains(command, "--follow") && in != "-" {
-						continue // it would run until interrupted, and the guard runs before it starts
-					}
 					args := strings.Fields(strings.NewReplacer("IN", in, "OUT", out).Replace(command))
 					var said bytes.Buffer
 					code := Main(args, strings.NewReader(line), io.Discard, &said, builtinPack)

@@ -103,7 +103,7 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for _, level := range []string{"standard", "strict"} {
+	for _, level := range testscope.Sample(t, []string{"standard", "strict"}, 1) {
 		s := shareEverything(t, "../testdata/networks/bind-policy-deleted", level,
 			[]string{"bundle", "--full", "-o", "-"}, []string{"report", "-o", "brief"}, []string{"report", "-o", "md"})
 		headline, _, _ := strings.Cut(s.texts["report.markdown"], "\n")

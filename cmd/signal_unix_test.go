@@ -10,14 +10,18 @@ import (
 	"os/signal"
 	"syscall"
 	"testing"
+
+	"zlog/internal/pipeline/builtin"
 )
 
 // TestMCP_RemovesSnapshot needs real signals and a real standard output, so it runs itself again as the server.
 func TestMCP_RemovesSnapshot(t *testing.T) {
 	const serve = "ZLOG_TEST_SERVE"
 	if logs := os.Getenv(serve); logs != "" {
-		os.Exit(Main([]string{"mcp", logs}, os.Stdin, os.Stdout, os.Stderr, builtinPack))
+		pack := builtin.Cached(os.DirFS(".."), os.Getenv("XDG_CACHE_HOME"))
+		os.Exit(Main([]string{"mcp", logs}, os.Stdin, os.Stdout, os.Stderr, pack))
 	}
+	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // the servers share one compiled pack
 	endings := map[string]os.Signal{"closed output": nil}
 	for _, sig := range []os.Signal{syscall.SIGHUP, syscall.SIGINT, syscall.SIGTERM} {
 		endings[sig.String()] = sig

@@ -15,6 +15,7 @@ import (
 	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/rules"
 	"zlog/rules/export"
@@ -115,7 +116,8 @@ func exportSignature(t *testing.T, set *rules.Set, e export.Options, id string) 
 
 // checkExportMatchesZlog exports every signature to a target and checks that it matches the same samples as zlog.
 // compile turns an exported rule into a predicate.
-func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) func(line string) bool) {
+// A rule is tried on every line that it should match, and on one in step of the others.
+func checkExportMatchesZlog(t *testing.T, to string, step int, compile func(data []byte) func(line string) bool) {
 	set := builtInPack(t)
 	lines, text := jsonSamples(set)
 	exported, found, unexportable := 0, 0, 0
@@ -130,8 +132,12 @@ func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) f
 		}
 		exported++
 		rule := compile(data)
-		for _, l := range lines {
-			want, got := slices.Contains(l.matches, sig.ID), rule(l.line)
+		for i, l := range lines {
+			want := slices.Contains(l.matches, sig.ID)
+			if !want && (exported+i)%step != 0 {
+				continue
+			}
+			got := rule(l.line)
 			if want != got {
 				t.Errorf("%s: zlog matches: %v, the export matches: %v, for %s\n%s", sig.ID, want, got, l.line, data)
 			}
@@ -149,7 +155,7 @@ func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) f
 func TestExport_SigmaMatchesZlog(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	checkExportMatchesZlog(t, "sigma", func(data []byte) func(string) bool {
+	checkExportMatchesZlog(t, "sigma", testscope.Choose(30, 1), func(data []byte) func(string) bool {
 		var rule struct {
 			Detection map[string]yaml.Node `yaml:"detection"`
 		}
@@ -307,7 +313,7 @@ func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	rawFields := documentedLineFields(t)
-	checkExportMatchesZlog(t, "elasticsearch", func(data []byte) func(string) bool {
+	checkExportMatchesZlog(t, "elasticsearch", testscope.Choose(30, 1), func(data []byte) func(string) bool {
 		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
 		if len(lines) != 2 || lines[0] != "{}" {
 			t.Fatalf("no header and body: %s", data)

@@ -33,7 +33,7 @@ func TestFindings_Golden(t *testing.T) {
 	t.Parallel()
 	var got strings.Builder
 	for _, dir := range fixtureDirs(t) {
-		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(diagnoseJSON(t, "", logsIn(t, dir)...)))
+		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(diagnoseFixture(t, dir)))
 	}
 	const golden = "e2e/testdata/findings.golden"
 	if *updateScripts {

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"zlog/cmd"
@@ -82,6 +83,25 @@ func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs.String())
 	}
 	return r, code
+}
+
+// fixtureReports maps a directory to a function that runs zlog on its logs once, and returns the output.
+var fixtureReports sync.Map
+
+// diagnoseFixture returns a copy of the report for a fixture's logs. The tests share one analysis of each fixture.
+func diagnoseFixture(t *testing.T, dir string) *diagnosis.Result {
+	t.Helper()
+	args := append([]string{"diagnose", "--no-ignore", "-o", "json"}, logsIn(t, dir)...)
+	run, _ := fixtureReports.LoadOrStore(dir, sync.OnceValues(func() (out, errOut string) {
+		_, out, errOut = runZlog(t, "", args...)
+		return out, errOut
+	}))
+	out, errOut := run.(func() (string, string))()
+	r := &diagnosis.Result{}
+	if err := json.Unmarshal([]byte(out), r); err != nil {
+		t.Fatalf("%s: %v, stderr: %s", dir, err, errOut)
+	}
+	return r
 }
 
 // isInfo reports whether a finding is less severe than a warning.

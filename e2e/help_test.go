@@ -12,10 +12,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 	"unicode/utf8"
+
+	"zlog/internal/base/testscope"
 )
 
 // helpTexts returns the help text of every command. The key for zlog itself is "".
@@ -104,11 +107,12 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	adapt := strings.NewReplacer("mcp /var/log/ziti/", "mcp logs", "/var/log/ziti/", "- <ctrl1.log", "journalctl -f", "journalctl", "~/src/ziti-2.0.3", "source", "~/src/ziti-2.1.0", "source", "~/src/ziti", "source", "~/src/raft", "source")
 	seen := 0
 	for command, text := range helpTexts(t) {
-		for _, m := range example.FindAllStringSubmatch(text, -1) {
+		examples := slices.DeleteFunc(example.FindAllStringSubmatch(text, -1), func(m []string) bool {
+			return strings.Contains(m[1], "[flags]") // a usage line
+		})
+		seen += len(examples)
+		for _, m := range testscope.Sample(t, examples, 1) {
 			line := adapt.Replace(m[1])
-			if strings.Contains(line, "[flags]") {
-				continue // a usage line
-			}
 			if strings.Contains(line, "zlog collect") {
 				line += " --dry-run"
 			}
@@ -125,7 +129,6 @@ func TestHelp_ExamplesRun(t *testing.T) {
 			if after, _ := run(dir, "ls -l"); code > 1 || out == "" && after == before && !silent {
 				t.Errorf("zlog %s --help: %s: exit status %d: %s", command, line, code, out)
 			}
-			seen++
 		}
 	}
 	if seen < 40 {

@@ -109,7 +109,7 @@ func TestInput_RotationChangesNoFinding(t *testing.T) {
 			name = strings.Replace(name, ".log.1", ".log.2", 1) // the fixture is rotated already
 			rotate(t, filepath.Join(rotated, name), lines, len(lines)*(10+r.IntN(80))/100)
 		}
-		want := describeDecision(diagnoseJSON(t, "", logsIn(t, dir)...))
+		want := describeDecision(diagnoseFixture(t, dir))
 		if got := describeDecision(diagnoseJSON(t, "", rotated)); got != want {
 			t.Errorf("%s, rotated:\n%swant:\n%s", dir, got, want)
 		}

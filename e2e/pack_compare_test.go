@@ -7,12 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/rules"
 )
 
 // Two controllers that started from one database have the same names and IDs, whatever was edited since.
 func TestCompareClusters_ShowsEdits(t *testing.T) {
 	t.Parallel()
+	testscope.SkipUnlessExhaustive(t)
 	if _, err := exec.LookPath("jq"); err != nil {
 		t.Skip("jq is not installed")
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
@@ -76,6 +77,9 @@ func TestWrapper_InventedErrorIsQuotedWhole(t *testing.T) {
 			return
 		}
 		seen[sig.ID] = true
+		if !testscope.Exhaustive() && len(seen)%5 != 0 {
+			return
+		}
 		code, out, _ := runZlog(t, goLine("08:00:00", "error", msg), "diagnose")
 		if code == 1 && !strings.Contains(unwrap(out), inventedError) || strings.Contains(unwrap(out), "… …") {
 			t.Errorf("%s:\n%s", sig.ID, out)
@@ -132,7 +136,7 @@ func TestKnownBug_NeedsEvidence(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	pack, reported := builtInPack(t), 0
-	for _, sig := range pack.Signatures {
+	for _, sig := range testscope.Sample(t, pack.Signatures, len(pack.Signatures)/5) {
 		if sig.Bug == nil || linesOf(sig) == "" {
 			continue
 		}
@@ -156,7 +160,7 @@ func TestKnownBug_NeedsEvidence(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d findings", reported); reported < 250 {
+	if t.Logf("%d findings", reported); reported < testscope.Choose(25, 250) {
 		t.Errorf("only %d findings", reported)
 	}
 }

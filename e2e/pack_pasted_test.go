@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/rules"
@@ -111,7 +112,7 @@ func exampleOf(text rules.Text) string { return formatVerb.ReplaceAllString(text
 
 func TestPack_HarmlessRuleNeverTakesLastErrorOfCommand(t *testing.T) {
 	pack, checked := builtInPack(t), 0
-	for _, sig := range pack.Signatures {
+	for _, sig := range testscope.Sample(t, pack.Signatures, len(pack.Signatures)/5) {
 		canBeOutput := slices.Contains([]string{"cli", "zrok", "controller", "sdk", "common"}, sig.Program)
 		if !canBeOutput || !pack.CanBeHarmless(sig.ID) {
 			continue
@@ -129,7 +130,7 @@ func TestPack_HarmlessRuleNeverTakesLastErrorOfCommand(t *testing.T) {
 			break
 		}
 	}
-	if checked < 100 {
+	if checked < testscope.Choose(10, 100) {
 		t.Errorf("only %d rules were checked", checked)
 	}
 }

@@ -29,7 +29,7 @@ func TestPlan_FitsTheStatusOfEveryFixture(t *testing.T) {
 	}
 	counted := map[bool]int{}
 	for _, dir := range dirs {
-		findings := summary.Findings(diagnoseJSON(t, "", logsIn(t, dir)...))
+		findings := summary.Findings(diagnoseFixture(t, dir))
 		if len(findings) == 0 || findings[0].Role != diagnosis.RootCause {
 			continue
 		}

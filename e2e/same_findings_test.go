@@ -52,7 +52,7 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 	t.Parallel()
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			files := diagnoseJSON(t, "", logsIn(t, dir)...)
+			files := diagnoseFixture(t, dir)
 			full, short := filepath.Join(t.TempDir(), "full.tar.gz"), filepath.Join(t.TempDir(), "short.tar.gz")
 			runZlog(t, "", "bundle", "--level", "off", "--full", "-o", full, dir)
 			for _, path := range []string{dir, archiveFixture(t, dir), full} {
@@ -73,7 +73,7 @@ func TestFindings_SameFromMCP(t *testing.T) {
 	bin := zlogPath(t)
 	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			files := diagnoseJSON(t, "", logsIn(t, dir)...)
+			files := diagnoseFixture(t, dir)
 			want := []string{string(files.Verdict)}
 			for _, d := range files.Diagnoses {
 				want = append(want, strings.TrimRight(d.ID, "0123456789abcdef"))

@@ -54,8 +54,9 @@ func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 			if !ok || lit.Kind != token.STRING {
 				return true
 			}
+			value := unquote(t, lit.Value)
 			for _, text := range texts {
-				if strings.Contains(unquote(t, lit.Value), text) {
+				if strings.Contains(value, text) {
 					t.Errorf("%s: a rule matches %q; refer to its signature or effect instead", set.Position(lit.Pos()), text)
 				}
 			}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 )
@@ -40,7 +41,7 @@ func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 	for _, inner := range specifics {
 		for _, outer := range envelopes[inner.sig.Program] {
 			// An envelope that spells out the inner text is itself the more specific rule.
-			if testing.Short() && random.IntN(30) > 0 || containsParts(outer.Msg, inner.text.literalParts(), false) {
+			if !testscope.Exhaustive() && random.IntN(30) > 0 || containsParts(outer.Msg, inner.text.literalParts(), false) {
 				continue
 			}
 			inMessage, inField := *outer.Event, *outer.Event

@@ -13,6 +13,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/builtin"
@@ -40,7 +41,7 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 	for _, file := range fixtures {
 		dirs = append(dirs, filepath.Dir(file))
 	}
-	for _, dir := range dirs {
+	for _, dir := range testscope.Sample(t, dirs, 10) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			sources, errs := parser.Expand([]string{dir}, nil, parser.DefaultLimits())
 			outcome, err := (&analysis.Analyzer{Rules: set}).Analyze(t.Context(), sources, nil)

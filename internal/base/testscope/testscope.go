@@ -13,13 +13,13 @@ import (
 
 const exhaustiveEnv = "ZLOG_TEST_EXHAUSTIVE"
 
-// Exhaustive reports whether every case is to be tested.
-func Exhaustive() bool { return os.Getenv(exhaustiveEnv) == "1" }
+// Exhaustive reports whether every case is to be tested. It is false with -short.
+func Exhaustive() bool { return os.Getenv(exhaustiveEnv) == "1" && !testing.Short() }
 
-// SkipUnlessExhaustive skips the test in an ordinary run, and with -short.
+// SkipUnlessExhaustive skips the test in an ordinary run.
 func SkipUnlessExhaustive(t testing.TB) {
 	t.Helper()
-	if !Exhaustive() || testing.Short() {
+	if !Exhaustive() {
 		t.Skipf("NOT RUN: set %s=1, without -short", exhaustiveEnv)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 	"unicode/utf16"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/fileio"
@@ -230,10 +231,7 @@ func TestSecrets_ReachNoReportOrBundle(t *testing.T) {
 }
 
 func TestSummary_BundleYieldsTheSameFailuresWithoutNames(t *testing.T) {
-	for i, test := range allCases() {
-		if testing.Short() && i%8 != 0 {
-			continue
-		}
+	for i, test := range testscope.Sample(t, allCases(), 12) {
 		t.Run(test.name, func(t *testing.T) {
 			dir := test.files.write(t)
 			outcome := analyze(t, dir)

@@ -14,6 +14,7 @@ import (
 	"github.com/tidwall/gjson"
 	"golang.org/x/text/encoding/charmap"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 )
@@ -192,7 +193,7 @@ func TestSavedForms_GiveTheSameOutcomesAndCitations(t *testing.T) {
 			tried := 0
 			for i, test := range allCases() {
 				saved, changed := form.apply(test.files)
-				if tried += len(changed); len(changed) == 0 || testing.Short() && i%8 != 0 {
+				if tried += len(changed); len(changed) == 0 || !testscope.Exhaustive() && i%8 != 0 {
 					continue
 				}
 				got, want := outcomes(t, saved, changed, min(form.shift, 0)), outcomes(t, test.files, changed, form.shift)

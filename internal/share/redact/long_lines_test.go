@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
@@ -128,7 +129,8 @@ func TestValueIndex_MatchesLinearSearch(t *testing.T) {
 		return string(b)
 	}
 	found := 0
-	for range 3000 {
+	rounds := testscope.Choose(300, 3000)
+	for range rounds {
 		r, err := New(Standard, mustLoadStatements(t))
 		if err != nil {
 			t.Fatal(err)
@@ -170,7 +172,7 @@ func TestValueIndex_MatchesLinearSearch(t *testing.T) {
 			t.Fatalf("%q of %q: %q, want %q", s, values, got, want)
 		}
 	}
-	if found < 1000 {
+	if found < rounds/3 {
 		t.Errorf("only %d were found", found)
 	}
 }
