@@ -42,6 +42,7 @@ func TestCrash_EndsProcessAndIsAlwaysStated(t *testing.T) {
 		"cannot sweep":            `{"level":"fatal","msg":"cannot sweep","time":"2026-04-02T08:40:01.000Z"}`,
 		"double free":             "free(): double free detected in tcache 2",
 		"Segmentation fault":      "Segmentation fault (core dumped)",
+		"SIGSEGV":                 "Program received signal SIGSEGV, Segmentation fault.",
 		"Bus error":               "[1]+  Bus error               ziti router run config.yml",
 		"Killed":                  `/entrypoint.sh: line 9:    12 Killed                  "${@}"`,
 	} {

@@ -7,14 +7,14 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// abortMessage matches what a C library prints, without any log prefix, before it aborts the process:
+// abortMessage matches what a C library or a debugger prints, without any log prefix, as a process aborts:
 //
 //	ssl/ssl_lib.c:4127: OpenSSL internal error: refcount error
 //	ziti-edge-tunnel: src/unix/core.c:178: uv_close: Assertion `!uv__is_closing(handle)' failed.
 //	free(): double free detected in tcache 2
 var abortMessage = textutil.LazyRegexp(`^(?:\S+: OpenSSL internal error: |(?:\S+: ){2,3}Assertion .*' failed\.$|` +
 	`Assertion failed: |(?:free|malloc|realloc|malloc_consolidate|munmap_chunk)\(\): |double free or corruption|` +
-	`corrupted (?:size vs|double-linked)|\*\*\* [a-z ]+ detected \*\*\*)`)
+	`corrupted (?:size vs|double-linked)|\*\*\* [a-z ]+ detected \*\*\*|Program (?:received|terminated with) signal )`)
 
 // shellReport matches the line with which a shell reports that a signal ended its child. If the line has the command,
 // that must be one of OpenZiti's or a variable, as in an entrypoint:

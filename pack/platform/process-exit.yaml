@@ -15,6 +15,10 @@ signatures:
       - Main process exited, code=killed, status=6/ABRT # systemd 252
       - received signal SIGSEGV, Segmentation fault # gdb
       - received signal SIGABRT, Aborted # gdb
+      - Program received signal SIGSEGV # gdb, outside a log record
+      - Program received signal SIGABRT
+      - Program terminated with signal SIGSEGV # gdb, on a core dump
+      - Program terminated with signal SIGABRT
       - Segmentation fault (core dumped) # a shell
       - 'ERROR: AddressSanitizer: %s' # a sanitizer build
       - "ziti-%s: %s: %s: Assertion `%s' failed." # glibc
