@@ -255,3 +255,20 @@ func TestViews_LinkOutageIsPartOfItsIncident(t *testing.T) {
 		t.Errorf("finding %d of %+v", i, r.Diagnoses)
 	}
 }
+
+func TestViews_RouterRunsWhileItLogs(t *testing.T) {
+	t.Parallel()
+	line := func(at, msg, file string) string {
+		return `{"file":"github.com/openziti/ziti/` + file + `","level":"info","msg":"` + msg +
+			`","routerId":"r1","time":"2026-08-16T` + at + `:00.000Z","version":"v1.6.8"}` + "\n"
+	}
+	dial := func(at string) string {
+		return line(at, "sending dial request to sdk", "router/xgress_edge/dialer.go:142")
+	}
+	log := dial("17:00") + dial("17:40") + line("18:00", "starting ziti router", "ziti/run/run_router.go:76")
+	for at, want := range map[string]bool{"17:30": true, "17:50": false} {
+		if _, out, _ := runZlog(t, log, "state", "-", "--at", at); strings.Contains(out, "running") != want {
+			t.Errorf("at %s:\n%s", at, out)
+		}
+	}
+}

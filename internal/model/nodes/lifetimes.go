@@ -127,7 +127,10 @@ func (n *Node) wasRunningAtFirstLine() bool {
 		return isOwn && m.At.Before(earlier)
 	}
 	hasExited := slices.ContainsFunc(n.Matches[:i], reportsExit)
-	return hasExited || slices.ContainsFunc(n.Matches[:i], isOwnAndEarlier) || n.AppliedIndexAt(earlier) > 0
+	// A healthy router's lines match no rule. The silence before its restart shows how long they went on.
+	keptLogging := i == 0 && n.silentSince(n.Matches[i].At).Sub(n.First) > event.Nearby
+	return hasExited || keptLogging || slices.ContainsFunc(n.Matches[:i], isOwnAndEarlier) ||
+		n.AppliedIndexAt(earlier) > 0
 }
 
 // extendLifetimesToEntries extends each process lifetime to cover the Raft log entries that the process applied, which

@@ -122,7 +122,9 @@ func (v *Views) doubtByPeer(link *diagnosis.Link, n *nodes.Node, up *health.Span
 // that it hosts a service before the bind has succeeded.
 func (v *Views) doubtHosting(link *diagnosis.Link, at time.Time) {
 	for i := range v.incidents {
-		if in := &v.incidents[i]; slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) {
+		in := &v.incidents[i]
+		isOver := in.Status == diagnosis.Resolved && !at.Before(in.End())
+		if slices.Contains(in.Services, link.Peer) && in.Overlaps(at, at) && !isOver {
 			link.Up = "unknown"
 			link.Incident = in.Finding
 			link.Why = "configured " + link.Why + ", but it is unavailable"

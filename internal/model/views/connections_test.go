@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
@@ -94,5 +95,18 @@ func TestState_StandaloneControllerHasNoRaftRole(t *testing.T) {
 	s := buildHistory("started@ctrl1 0s id=ctrl1")
 	if st := s.StatesAt(s.End())[0]; st.Role != "running" || st.Raft || len(st.Links) > 0 {
 		t.Errorf("got %+v, want a running controller without Raft", st)
+	}
+}
+
+func TestHosting_IsNotDoubtedWhenItEndsTheIncident(t *testing.T) {
+	v := buildHistory("started@ctrl1 0s id=ctrl1", "stopping@ctrl1 600s")
+	in := Incident{Services: []string{"crm"}}
+	in.Status, in.From.Time, in.Last.Time, in.Until.Time = diagnosis.Resolved, v.Begin(), v.Begin(), v.End()
+	v.incidents = []Incident{in}
+	for at, want := range map[time.Time]string{v.End().Add(-time.Minute): "unknown", v.End(): "yes"} {
+		link := diagnosis.Link{Peer: "crm", Up: "yes"}
+		if v.doubtHosting(&link, at); link.Up != want {
+			t.Errorf("at %v: got %s, want %s", at, link.Up, want)
+		}
 	}
 }
