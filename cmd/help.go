@@ -23,7 +23,7 @@ const (
 	outputGroup    = "Output"
 	redactionGroup = "Redaction"
 	scriptingGroup = "Scripting"
-	storeGroup     = "Log stores (zlog help stores)"
+	storeGroup     = "Log stores (more flags: zlog help stores)"
 	rulesGroup     = "Rules and limits"
 )
 
@@ -171,7 +171,7 @@ func (h *helpWriter) flagList(c *cobra.Command) {
 	for _, title := range flagGroups {
 		var list []*pflag.Flag
 		c.Flags().VisitAll(func(f *pflag.Flag) {
-			if !f.Hidden && f.Name != "help" && flagGroupOf(f) == title {
+			if !f.Hidden && f.Name != "help" && flagGroupOf(f) == title && !isLeftToStoresTopic(c, f) {
 				list = append(list, f)
 			}
 		})
@@ -191,6 +191,11 @@ func (h *helpWriter) flagList(c *cobra.Command) {
 	if omitted {
 		h.line("\nUse --help to list all flags.")
 	}
+}
+
+// isLeftToStoresTopic reports whether the help of c omits f, because f only refines --from.
+func isLeftToStoresTopic(c *cobra.Command, f *pflag.Flag) bool {
+	return c.Runnable() && flagGroupOf(f) == storeGroup && f.Name != "from" && f.Name != "query"
 }
 
 // flag writes a flag's name and its wrapped description in two columns.

@@ -19,6 +19,9 @@ func TestDocs_FlagsAreInHelp(t *testing.T) {
 	listed := map[string][]string{}
 	var all []string
 	for command, text := range help {
+		if strings.Contains(text, "more flags: zlog help stores") {
+			text += help["stores"]
+		}
 		for _, m := range listedFlag.FindAllStringSubmatch(text, -1) {
 			listed[command] = append(listed[command], m[1], m[2])
 		}
