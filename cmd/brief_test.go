@@ -34,7 +34,7 @@ func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
 		if code != exitOK || len(out) > size {
 			t.Fatalf("exit status %d, %d bytes for a limit of %d: %s", code, len(out), size, errOut)
 		}
-		for _, want := range []string{"````text\n", "ctrl1.log:4002 ", "second disk is empty", "ctrl1.log:4001 ", "Left out"} {
+		for _, want := range []string{"````text\n", "ctrl1.log:4002 ", "second disk is empty", "ctrl1.log:4001 ", "not fit here"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("size %d: %q is missing:\n%s", size, want, out)
 			}

@@ -207,7 +207,7 @@ func (s *briefSection) render() string {
 	if omitted > 0 && s.ifOmitted != "" {
 		m.printf("%s\n\n", s.ifOmitted)
 	} else if omitted > 0 {
-		m.printf("Left out for space: %s.\n\n", textutil.Thousands(omitted))
+		m.printf("%s not fit here.\n\n", textutil.Count(omitted, "entry does", "entries do"))
 	}
 	return m.b.String()
 }
@@ -240,7 +240,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 		}
 	}
 	for i, d := range all {
-		about, m := summary.ForFinding(r, d), &markdownBuilder{}
+		about, m := a.About(r, d), &markdownBuilder{}
 		if i >= detailed && (d.Role == diagnosis.Consequence || d.Role == diagnosis.Transient) {
 			minor = append(minor, fmt.Sprintf("- %s (%s) `%s`\n",
 				escapeMarkdown(summary.ElideMiddleBytes(d.Title, 200)), escapeMarkdown(about.Subtitle), d.Label()))
@@ -250,7 +250,7 @@ func (f *briefRecordFormatter) findings(r *diagnosis.Result, a *summary.Answer) 
 			escapeMarkdown(summary.ElideMiddleBytes(about.Headline, 200)), escapeMarkdown(about.Subtitle),
 			summary.Words(d.Role), d.Confidence, d.Label())
 		if i < min(detailed, 3) { // the evidence of the others is left to the lists of messages
-			m.writeParagraphs(summary.ElideMiddleBytes(about.Explanation, 600))
+			m.writeParagraphs(about.Shorten(about.Explanation, 600))
 			m.writeParagraphs(briefImpact(d), failingDial(r, d).String())
 			m.writeMembers(about.Members)
 			var lines strings.Builder

@@ -54,7 +54,7 @@ func Checklist(r *diagnosis.Result) []diagnosis.ChecklistItem {
 			What: "logs", State: "present", Label: textutil.Count(len(r.Nodes), "node", "nodes"),
 		})
 	}
-	items = append(items, advice.versions(nodes)...)
+	items = append(items, advice.versions(withWitnesses(r, lead, nodes))...)
 	for _, request := range advice.Items {
 		if slices.Contains(request.Layers, lead.Layer) || containsAny(lead.ID+" "+lead.Fault, request.Findings) {
 			items = append(items, request.check(r))
@@ -73,6 +73,18 @@ func centralNodes(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Node 
 		}
 	}
 	return r.Nodes
+}
+
+// withWitnesses returns the central nodes of d, followed by the other nodes whose lines are its evidence.
+func withWitnesses(r *diagnosis.Result, d *diagnosis.Diagnosis, central []diagnosis.Node) []diagnosis.Node {
+	nodes, witnesses := slices.Clone(central), summary.NodesWithLines(d)
+	for _, n := range r.Nodes {
+		isCentral := slices.ContainsFunc(central, func(c diagnosis.Node) bool { return c.Name == n.Name })
+		if !isCentral && slices.Contains(witnesses, n.Name) {
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
 }
 
 // missingLogs asks for the logs of the nodes that are at fault for d but have none.

@@ -103,7 +103,7 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		if d.Incident != nil {
 			t.briefEvidence(a, 4)
 		} else {
-			t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
+			t.dialEvidence("Evidence", withNames(d, r), status, head+" "+why)
 		}
 		t.dialEvidence(changesTitle, changes, status, "")
 		t.stepList(stepsTitle, steps)
@@ -249,6 +249,24 @@ func (t *textReport) dialEvidence(title string, lines []diagnosis.Evidence, stat
 	}
 	t.heading(title, "")
 	t.evidenceRows(rows, maxQuoteWidth, context)
+}
+
+// withNames returns the evidence of d. A line that a finding also quotes gets the names behind its IDs, without which
+// a message such as "disconnected" says nothing.
+func withNames(d *diagnosis.Dial, r *diagnosis.Result) []diagnosis.Evidence {
+	names := map[string]string{}
+	for _, f := range summary.AllDiagnoses(r) {
+		for _, e := range f.Evidence {
+			if e.Names != "" && e.Names != "service "+d.Service {
+				names[lineKey(e.Source, e.Line)] = e.Names
+			}
+		}
+	}
+	lines := slices.Clone(d.Evidence)
+	for i, e := range lines {
+		lines[i].Note = cmp.Or(e.Note, names[lineKey(e.Source, e.Line)])
+	}
+	return lines
 }
 
 func linesNotIn(lines, evidence []diagnosis.Evidence) []diagnosis.Evidence {

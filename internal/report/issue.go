@@ -14,36 +14,44 @@ import (
 )
 
 const (
-	issueBytes     = 4_000
-	maxIssueProse  = 700 // bytes of one paragraph
-	maxIssueQuote  = 320 // bytes of one log message
-	issueWidth     = 90  // of a quote; a code block does not wrap, and the error is at the end
-	maxNewMessages = 3
+	issueBytes    = 4_000
+	maxIssueProse = 700 // bytes of one paragraph
+	issueWidth    = 90  // of a quote; a code block does not wrap, and the error is at the end
 )
 
-// Issue writes a short post for an issue or a forum: the incident, its impact, the versions, what changed and the
-// evidence. It ends with a note about the attached bundle, which has the given name, size and manifest.
+// Issue writes a short post for an issue or a forum: the incident, its evidence and impact, the versions and what
+// changed. It ends with a note about the attached bundle, which has the given name, size and manifest.
 func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Manifest) error {
 	r := sanitizeResult(p.Result)
 	a := summary.ForResult(r)
 	m := &markdownBuilder{cite: summary.NewCiter(r)}
+	evidence := issueEvidence(r, a)
+	if a.CountsIncidents() {
+		lead := a.About(r, a.Finding)
+		a.Headline, a.Subtitle = lead.Headline, lead.Subtitle
+	}
 	m.writeHeadline(r, a)
-	m.writeLeadTitle(a)
-	m.writeParagraphs(summary.ElideMiddleBytes(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
-	var changes, newMessages, others []string
+	m.writeParagraphs(a.Shorten(cmp.Or(a.Cause, a.Explanation), maxIssueProse))
+	if evidence != "" {
+		m.writeCodeBlock(evidence, "", "text")
+	}
+	var changes, unrecognized, others []string
 	if d := a.Finding; d != nil {
 		if impact := cmp.Or(a.Impact, summary.ImpactStatement(d), listImpact(d)); impact != "" {
 			m.printf("**Impact:** %s\n\n", escapeProse(summary.ElideMiddleBytes(impact, maxIssueProse)))
 		}
 		m.writeParagraphs(failingDial(r, d).String())
-		m.writeTurns(a.Turns)
+		m.writeTurns(a.TurnsBelowHeadline())
+		m.writeMembers(a.Members)
 		for _, e := range d.Changes {
 			changes = append(changes, m.cite.DescribeChange(&e))
 		}
 		if len(changes) == 0 {
 			changes = []string{"zlog linked no restart or configuration change to this incident."}
 		}
-		newMessages = issueNewMessages(m.cite, a)
+	}
+	for _, u := range a.Unrecognized {
+		unrecognized = append(unrecognized, issueQuote(m.cite.QuoteUnknown(&u), ""))
 	}
 	for _, row := range a.Rows {
 		if row.Finding != a.Finding {
@@ -51,18 +59,17 @@ func Issue(w io.Writer, p Page, name string, size int64, manifest *diagnosis.Man
 		}
 	}
 	sections := []*briefSection{
+		{heading: "Unrecognized messages", fenced: true, percent: 50, items: unrecognized},
 		{heading: "Versions", percent: 15, items: bullets(versionGroups(r.Nodes))},
 		{heading: "What changed", percent: 15, items: bullets(changes)},
-		{heading: "Evidence", fenced: true, percent: 50, items: issueEvidence(m.cite, a)},
 		{heading: "Other incidents", percent: 10, items: bullets(others)},
 		{heading: "Limits", percent: 10, items: bullets(a.Limitations)},
-		{heading: "New messages at the start", fenced: true, items: newMessages},
 	}
 	footer := attachmentNote(name, size, manifest) + "\n" + provenanceLine(r) + "\n"
 	if r.Redaction != nil && slices.Contains([]string{"standard", "strict"}, r.Redaction.Mode) {
 		footer += "\nNames of the form service-N or identity-N are aliases. Please use them unchanged in replies.\n"
 	}
-	fitSections(sections, max(issueBytes-m.b.Len()-len(footer), issueBytes/2))
+	fitSections(sections, max(issueBytes-m.b.Len()-len(footer), issueBytes/4))
 	for _, s := range sections {
 		m.printf("%s", s.render())
 	}
@@ -100,32 +107,19 @@ func versionGroups(nodes []diagnosis.Node) []string {
 	return lines
 }
 
-// issueEvidence quotes the evidence and the unrecognized errors of an answer.
-func issueEvidence(cite *summary.Citer, a *summary.Answer) []string {
-	var lines []string
-	for _, q := range cite.KeyEvidence(a) {
-		lines = append(lines, issueQuote(q))
+// issueEvidence quotes the lines that the sender saw in the terminal, starting with the one that decides the finding.
+func issueEvidence(r *diagnosis.Result, a *summary.Answer) string {
+	terminal := newTextReport(r, TextOptions{})
+	terminal.writeDefaultOutput(a)
+	var b strings.Builder
+	for _, l := range a.DecidingFirst(terminal.quoted) {
+		b.WriteString(issueQuote(terminal.cite.Quote(l), a.QuoteContext()))
 	}
-	for _, u := range a.Unrecognized {
-		lines = append(lines, issueQuote(cite.QuoteUnknown(&u)))
-	}
-	return lines
+	return b.String()
 }
 
-// issueNewMessages quotes the first few messages that began with the incident and are not among its evidence.
-func issueNewMessages(cite *summary.Citer, a *summary.Answer) []string {
-	var lines []string
-	for _, e := range a.Finding.NewMessages {
-		isSameLine := func(l summary.EvidenceLine) bool { return l.Source == e.Source && l.Line == e.Line }
-		if len(lines) < maxNewMessages && !slices.ContainsFunc(a.Evidence, isSameLine) {
-			lines = append(lines, issueQuote(cite.Quote(summary.EvidenceLine{Evidence: e})))
-		}
-	}
-	return lines
-}
-
-func issueQuote(q summary.Quote) string {
-	message := summary.ElideMiddleBytes(q.Message.String(), maxIssueQuote)
+func issueQuote(q summary.Quote, context string) string {
+	message := shortQuote(&q, context)
 	quote := textutil.Escape(strings.TrimSpace(q.Location + " " + q.At + " " + q.Annotate(message)))
 	return strings.Join(textutil.Wrap(quote, issueWidth), "\n    ") + "\n"
 }

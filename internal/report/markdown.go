@@ -43,13 +43,15 @@ func buildMarkdown(r *diagnosis.Result) *markdownBuilder {
 		all = slices.Insert(slices.Delete(all, i, i+1), 0, a.Finding)
 	}
 	for _, d := range all[:min(len(all), mdMaxDiagnoses)] {
+		about := summary.ForFinding(r, d)
 		if d != a.Finding {
-			m.writeIntro(summary.ForFinding(r, d))
+			m.writeIntro(about)
 		}
 		if d.Role == diagnosis.Consequence && d != a.Finding { // the steps of its cause apply
 			m.writeEvidence(d, mdMaxSymptoms)
 		} else {
-			m.writeSections(summary.Actions(r, d), summary.Causes(d), summary.Background(d))
+			m.writeSections(about.Plan())
+			m.writeSections(summary.Causes(d), summary.Background(d))
 			if reasoning := m.cite.Reasoning(d); len(reasoning) > 0 {
 				m.writeCollapsed("How zlog reached this answer", func() { m.writeSections(reasoning) })
 			}
@@ -156,13 +158,6 @@ func (m *markdownBuilder) writeHeadline(r *diagnosis.Result, a *summary.Answer) 
 	m.writeParagraphs(slices.Concat(a.Alerts, a.Suppressed)...)
 }
 
-// writeLeadTitle names the leading incident, unless the headline does.
-func (m *markdownBuilder) writeLeadTitle(a *summary.Answer) {
-	if len(a.Rows) > 0 && a.Status == summary.StatusResolved { // the headline is about all incidents
-		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
-	}
-}
-
 // writeSummary writes the headline, the cause and the main evidence.
 func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	m.writeHeadline(r, a)
@@ -172,7 +167,9 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 	if len(a.Rows) > 0 {
 		m.printf("\n")
 	}
-	m.writeLeadTitle(a)
+	if a.CountsIncidents() {
+		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
+	}
 	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
 	m.writeTurns(a.Turns)
 	m.writeMembers(a.Members)

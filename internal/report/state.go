@@ -34,24 +34,41 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 	}
 	fmt.Fprintln(w)
 	writeTable(w, stateTable(states), width)
-	fmt.Fprintln(w)
-	for _, s := range states {
-		basis := s.Node + ": " + s.Why
-		if s.Source != "" {
-			basis += fmt.Sprintf(" (%s:%d)", s.Source, s.Line)
-		}
-		writeHanging(w, "", textutil.Escape(basis), width)
-		for _, in := range s.Incidents {
-			text := fmt.Sprintf(involvementFormats[in.Part], in.Finding)
-			writeHanging(w, "  ✘ ", textutil.Escape(text+", which began at "+timeOnDay(in.From, at)), width)
-		}
-		for _, l := range s.Links {
-			if text := describeLink(l); text != "" && s.Role != "stopped" && s.Role != "gone" {
-				writeHanging(w, "  ", textutil.Escape(text), width)
-			}
-		}
+	var notes strings.Builder
+	for i := range states {
+		writeStateNotes(&notes, &states[i], at, width)
+	}
+	if notes.Len() > 0 {
+		fmt.Fprint(w, "\n", notes.String())
 	}
 	return nil
+}
+
+// writeStateNotes writes the evidence for a state, and the node's incidents and connections. That a node logs is no
+// news if the table shows it running.
+func writeStateNotes(w io.Writer, s *diagnosis.State, at time.Time, width int) {
+	var details strings.Builder
+	for _, in := range s.Incidents {
+		text := fmt.Sprintf(involvementFormats[in.Part], in.Finding)
+		writeHanging(&details, "  ✘ ", textutil.Escape(text+", which began at "+timeOnDay(in.From, at)), width)
+	}
+	for _, l := range s.Links {
+		if text := describeLink(l); text != "" && s.Role != "stopped" && s.Role != "gone" {
+			writeHanging(&details, "  ", textutil.Escape(text), width)
+		}
+	}
+	basis := s.Node + ": " + s.Why
+	onlyLogs := s.Role == "running" && s.Certainty == "known" && s.CrashLoop == nil
+	switch {
+	case s.Source != "":
+		basis += fmt.Sprintf(" (%s:%d)", s.Source, s.Line)
+	case onlyLogs && details.Len() == 0:
+		return
+	case onlyLogs:
+		basis = s.Node + ":"
+	}
+	writeHanging(w, "", textutil.Escape(basis), width)
+	fmt.Fprint(w, details.String())
 }
 
 var involvementFormats = map[diagnosis.Involvement]string{

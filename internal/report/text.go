@@ -44,7 +44,8 @@ type textReport struct {
 	o    TextOptions
 	cite *summary.Citer
 
-	causedBy summary.CausedBy // set for verbose output
+	causedBy summary.CausedBy       // set for verbose output
+	quoted   []summary.EvidenceLine // the evidence that the default output had room for
 }
 
 // newTermWriter returns an empty termWriter. Paragraphs are limited to 100 columns, beyond which they are hard to read.

@@ -18,22 +18,8 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int) {
 	if len(a.Evidence) == 0 {
 		return
 	}
-	lines := slices.Clone(a.Evidence)
-	weight := func(l *summary.EvidenceLine) int { // among equals, a line from an affected node stays
-		if slices.Contains(a.Finding.Nodes, l.Node) {
-			return 2*l.Weight + 1
-		}
-		return 2 * l.Weight
-	}
-	for len(lines) > n {
-		lightest := 0
-		for i := range lines {
-			if weight(&lines[i]) <= weight(&lines[lightest]) {
-				lightest = i
-			}
-		}
-		lines = slices.Delete(lines, lightest, lightest+1)
-	}
+	lines := a.StrongestEvidence(n)
+	t.quoted = lines
 	clock := t.cite.Clock
 	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) &&
 		strings.Contains(a.Subtitle, clock.Date(lines[0].Time)) {

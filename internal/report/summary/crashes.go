@@ -59,12 +59,22 @@ func (a *Answer) stateCrashes(crashes []diagnosis.Crash) {
 		sentences = append(sentences, textutil.AndAtMost(others, 3, "others")+" also exited abnormally.")
 	}
 	text := strings.Join(sentences, " ")
+	a.crashes = join(" ", a.crashes, text)
 	if a.Cause == "" {
 		a.Explanation = join(" ", a.Explanation, text)
 		return
 	}
 	a.Cause = join(" ", a.Cause, text)
 	a.Explanation = join(" ", a.Cause, a.Impact)
+}
+
+// Shorten cuts the cause or the explanation of a to n bytes, apart from the crashes that it states.
+func (a *Answer) Shorten(text string, n int) string {
+	before, after, found := strings.Cut(text, a.crashes)
+	if !found || len(text) <= n {
+		return ElideMiddleBytes(text, n)
+	}
+	return join(" ", ElideMiddleBytes(strings.TrimSpace(before)+after, n), a.crashes)
 }
 
 // labelQuotedCrash reports whether the evidence quotes a crash. If so, it keeps that row from being dropped for space,

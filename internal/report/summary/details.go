@@ -50,11 +50,15 @@ func (i Item) LabeledText() string { return join(": ", i.Label, join(" ", i.Text
 
 // Actions returns the full procedure for d, and the commands that confirm the diagnosis.
 func Actions(r *diagnosis.Result, d *diagnosis.Diagnosis) []Section {
+	return append(StepList(StepsTitle(d), d.Remediation), nonEmpty(confirmation(d))...)
+}
+
+func confirmation(d *diagnosis.Diagnosis) Section {
 	confirm := Section{Kind: KindCommands, Title: "To confirm the cause (read-only)"}
 	for _, c := range d.Confirm {
 		confirm.add(Item{Command: c.Command, Paste: c.Command, Check: labeled("Expected", c.Expect)})
 	}
-	return append(StepList(StepsTitle(d), d.Remediation), nonEmpty(confirm)...)
+	return confirm
 }
 
 // StepList returns a section for steps, if there are any.

@@ -1,6 +1,7 @@
 package summary
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -27,6 +28,33 @@ func (a *Answer) NextSteps() (steps []diagnosis.Step) {
 		steps = append(steps, st)
 	}
 	return steps
+}
+
+// ReferToProcedure sends the reader of each collapsed procedure to the place that has it with the names and paths in
+// the logs. where completes "(8 steps, ...)".
+func ReferToProcedure(steps []diagnosis.Step, where string) []diagnosis.Step {
+	steps = slices.Clone(steps)
+	for i := range steps {
+		if s := &steps[i]; s.Collapsed > 0 {
+			s.Do = fmt.Sprintf("%s (%d steps, %s).", strings.TrimRight(s.Do, ".:"), s.Collapsed, where)
+			s.Command = ""
+		}
+	}
+	return steps
+}
+
+// Plan returns the steps of the default answer, for a view that goes on to show the rest. a must have a finding.
+func (a *Answer) Plan() (next, rest []Section) {
+	d, steps := a.Finding, a.NextSteps()
+	further := Section{Kind: KindSteps, Title: "Full procedure", Label: "Procedure step"}
+	further.Items = StepItems(d.Remediation)
+	if !slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Collapsed > 0 }) {
+		shown := StepItems(steps)
+		further.Title, further.Label = "Optional steps", "Optional step"
+		further.Items = slices.DeleteFunc(further.Items, func(item Item) bool { return slices.Contains(shown, item) })
+	}
+	next = StepList(StepsTitle(d), ReferToProcedure(steps, "in the full procedure below"))
+	return next, nonEmpty(further, confirmation(d))
 }
 
 // isOptional reports whether a repair is complete without st, given the steps after it.

@@ -113,10 +113,14 @@ func (c *Citer) accountForLines(s *diagnosis.Source) string {
 	if s.Error != "" && s.Lines == 0 {
 		return ""
 	}
-	out := fmt.Sprintf("%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
-		c.Source(s.Name), FormatBytes(s.Bytes),
-		textutil.Count(s.Lines, "line", "lines"), textutil.Count(s.Events, "event", "events"),
-		textutil.Thousands(s.Continuation), textutil.Thousands(s.Blank), textutil.Thousands(s.Unparsed))
+	out := fmt.Sprintf("%s: %s, %s in %s", c.Source(s.Name), FormatBytes(s.Bytes),
+		textutil.Count(s.Events, "message", "messages"), textutil.Count(s.Lines, "line", "lines"))
+	if s.Blank > 0 {
+		out += ", " + textutil.Thousands(s.Blank) + " blank"
+	}
+	if s.Unparsed > 0 {
+		out += ", " + textutil.Thousands(s.Unparsed) + " unparsed"
+	}
 	if s.Repeats != "" {
 		out += ". It overlaps " + c.Source(s.Repeats) + "; duplicate lines were counted once."
 	}
