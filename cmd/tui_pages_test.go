@@ -108,7 +108,7 @@ func TestTUI_CompareShowsFirstDifference(t *testing.T) {
 	}})
 	s.resize(100, 40)
 	s.press("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
-	if got := s.text(); !strings.Contains(got, "”: ctrl2 bootstrapped a Raft cluster.") {
+	if got := s.text(); !strings.Contains(strings.Join(strings.Fields(got), " "), "”: ctrl2 bootstrapped a Raft cluster.") {
 		t.Errorf("wrong first difference:\n%s", got)
 	}
 }

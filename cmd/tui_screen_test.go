@@ -178,7 +178,7 @@ func TestTUI_GoldenScreens(t *testing.T) {
 				for _, w := range walk {
 					if w.name == "log at the evidence" && last.Result.Verdict == diagnosis.Healthy { // there is none
 						w.keys = []string{"2"}
-					} else if w.name == "log at the evidence" { // on a small screen, the steps come before it
+					} else if w.name == "log at the evidence" { // the cursor may have passed it
 						s.press("kkkk")
 						for i := 0; i < 20 && !strings.Contains(ansi.Strip(s.m.View()), "Enter show in log"); i++ {
 							s.press("j")

@@ -11,25 +11,22 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// An answerLayout says what the Answer page gives up so that its first screen has the first step.
-type answerLayout struct {
-	hidesLanes bool // the time strip has only its histogram
-	stepsFirst bool // the steps follow the cause, and precede the impact and the evidence
-}
+// A stripSize says how much of the time strip is shown.
+type stripSize int
 
-// answerLayouts is in order of preference.
-var answerLayouts = []answerLayout{{}, {hidesLanes: true}, {hidesLanes: true, stepsFirst: true}}
+const (
+	wholeStrip stripSize = iota
+	histogramOnly
+	noStrip
+)
 
-// build regenerates the page's items for width w, in the first layout that shows the first step. If none does, it uses
-// the first.
+// build regenerates the page's items for width w, below the largest time strip that leaves room for the first step.
 func (p *answerPage) build(m *Model, w int) {
-	for _, p.layout = range answerLayouts {
+	for _, p.strip = range []stripSize{wholeStrip, histogramOnly, noStrip} {
 		if p.layOut(m, w) {
 			return
 		}
 	}
-	p.layout = answerLayouts[0]
-	p.layOut(m, w)
 }
 
 // layOut regenerates the page's items, and reports whether the first screen has the first step, if there is one.
@@ -89,6 +86,7 @@ func (b *answerBuilder) addText(style func(...string) string, text string) {
 }
 
 func (b *answerBuilder) addHeading(title, right string) {
+	b.addBlankLine()
 	b.add(answerItem{lines: []string{b.m.heading(title, right, b.w-1)}})
 }
 
@@ -110,62 +108,37 @@ func (b *answerBuilder) addBlankLine() {
 	}
 }
 
-// From these heights, the member table and the account of an outage leave room for the first step, and precede it.
-const (
-	minHeightForMembers = 32
-	minHeightForTurns   = 44
-)
-
-// addFinding adds the cause, impact, evidence, effects, next steps and details of the incident that root leads.
+// addFinding adds the sections of the incident that root leads. Their order is the same on every screen.
 func (b *answerBuilder) addFinding(root *chainLink) {
 	d := root.incident.Finding
-	a := summary.ForFinding(b.m.result, d)
-	if root.finding == d {
+	a := b.m.summaryOf(d)
+	next, rest := a.Plan()
+	isReported := root.finding == d // the explanation and the steps describe only the reported occurrence
+	b.addWarnings(b.m.overallSummary().Alerts)
+	if isReported {
 		b.addCause(root.incident, a)
-	} else { // the explanation describes only the reported occurrence
-		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
-	}
-	if b.page.layout.stepsFirst {
-		b.addCaveats()
-		b.addActions(root, a)
-	}
-	if root.finding == d {
-		b.addImpact(d, a)
-	}
-	if b.page.layout.stepsFirst {
-		b.addChain(root, b.m.h)
+		b.addLabeled("Impact", a.Impact)
 	} else {
-		b.addCaveats()
-		b.addBlankLine()
-		b.addChain(root, b.roomBeforeStep(d))
-		b.addActions(root, a)
-	}
-	if root.finding == d && b.m.h < minHeightForMembers && a.Members != nil {
-		b.addHeading(a.Members.Title, "")
-		b.addMembers(a.Members)
-	}
-	if root.finding == d && b.m.h < minHeightForTurns {
-		b.addTurns(a.Turns)
-	}
-	b.addDetails(d)
-}
-
-// addActions adds the steps of the incident that root leads, whose summary is a.
-func (b *answerBuilder) addActions(root *chainLink, a *summary.Answer) {
-	d := root.incident.Finding
-	b.hidesStep = len(d.Remediation) > 0 && b.roomBeforeStep(d) < 0
-	b.addBlankLine()
-	for _, s := range summary.Actions(b.m.result, d) {
-		if s.Kind == summary.KindSteps && root.finding != d { // they have the times and names of the reported one
-			s.Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
+		b.addText(b.m.styles.plain.Render, root.finding.Title)
+		for i := range next {
+			next[i].Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
 		}
-		b.addSections(d.ID, s)
 	}
+	b.addChain(root, b.roomBeforeStep(next))
+	b.hidesStep = len(next) > 0 && b.roomBeforeStep(next) < 0
+	b.addSections(d.ID, next...)
+	b.addWarnings(b.m.overallSummary().Limitations)
+	if isReported {
+		b.addCourse(a)
+	}
+	b.addSections(d.ID, rest...)
+	b.addDetails(d)
 }
 
 func (b *answerBuilder) addLabeled(label, text string) {
 	var u answerItem
-	b.appendWrapped(&u, label+"  ", text, b.m.styles.bold.Render)
+	b.appendWrapped(&u, label+"  ", text, b.m.styles.plain.Render)
 	b.add(u)
 }
 
@@ -180,19 +153,14 @@ func (b *answerBuilder) addCause(in *incident, a *summary.Answer) {
 	b.addText(b.m.styles.plain.Render, a.Cause)
 }
 
-// addImpact adds the impact, members, dial path and phases of d, whose summary is a.
-func (b *answerBuilder) addImpact(d *diagnosis.Diagnosis, a *summary.Answer) {
-	b.addLabeled("Impact", a.Impact)
-	if b.m.h >= minHeightForMembers {
-		b.addMembers(a.Members)
-	}
-	if dial := d.Dial; dial != nil {
-		b.addBlankLine()
+// addCourse adds the members, the dial path and the phases of the incident that a describes.
+func (b *answerBuilder) addCourse(a *summary.Answer) {
+	b.addMembers(a.Members)
+	if dial := a.Finding.Dial; dial != nil && len(dial.Path) > 0 {
+		b.addHeading("Dial path", "")
 		b.addDialPath(dial.Path, "")
 	}
-	if b.m.h >= minHeightForTurns {
-		b.addTurns(a.Turns)
-	}
+	b.addTurns(a.TurnsBelowHeadline())
 }
 
 // addTurns adds the account of an outage with several phases, if there is one.
@@ -202,7 +170,7 @@ func (b *answerBuilder) addTurns(rows []summary.TurnRow) {
 	}
 	for _, row := range rows {
 		var u answerItem
-		b.appendWrapped(&u, row.At+"  ", row.What, b.m.styles.bold.Render)
+		b.appendWrapped(&u, row.At+"  ", row.What, b.m.styles.plain.Render)
 		b.add(u)
 	}
 }
@@ -212,11 +180,11 @@ func (b *answerBuilder) addMembers(list *summary.MemberList) {
 	if list == nil {
 		return
 	}
-	b.addBlankLine()
+	b.addHeading(list.Title, "")
 	for i, lead := range list.Leads() {
 		style := b.m.styles.plain
 		if list.Rows[i].IsAway {
-			style = b.m.styles.critical
+			style = b.m.styles.failure
 		}
 		var u answerItem
 		b.appendWrapped(&u, sanitize(lead), list.Rows[i].State, style.Render)
@@ -224,14 +192,16 @@ func (b *answerBuilder) addMembers(list *summary.MemberList) {
 	}
 }
 
-// roomBeforeStep returns the number of lines that can still be added before the first step of d leaves the first
+// roomBeforeStep returns the number of lines that can still be added before the first of the steps leaves the first
 // screen. Unfolded rows do not count, so that unfolding never changes the layout.
-func (b *answerBuilder) roomBeforeStep(d *diagnosis.Diagnosis) int {
+func (b *answerBuilder) roomBeforeStep(steps []summary.Section) int {
 	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
-	frame += b.m.stripHeight(!b.page.layout.hidesLanes)
+	frame += b.m.stripHeight(b.page.strip)
 	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
-	trial.addBlankLine()
-	trial.addSections("", summary.StepList("", d.Remediation[:min(len(d.Remediation), 1)])...)
+	for _, s := range steps {
+		s.Items = s.Items[:1]
+		trial.addSections("", s)
+	}
 	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)
 }
 
@@ -243,7 +213,7 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 		style := b.m.styles.dim
 		switch hops[i].State {
 		case diagnosis.StepFailed:
-			style = b.m.styles.critical
+			style = b.m.styles.failure
 		case diagnosis.StepOK:
 			style = b.m.styles.plain
 		}
@@ -273,7 +243,7 @@ func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Se
 			b.appendWrapped(&u, lead, item.Text, b.m.styles.plain.Render)
 			b.appendWrapped(&u, "", item.Check, b.m.styles.plain.Render)
 			if item.Warning != "" { // above the command, so that scrolling never shows the command alone
-				style := b.m.styles.danger
+				style := b.m.styles.warning
 				if item.LosesData {
 					style = b.m.styles.critical
 				}
@@ -326,7 +296,7 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 		}
 		b.addText(b.m.styles.plain.Render, text)
 	}
-	b.addCaveats()
+	b.addWarnings(slices.Concat(a.Alerts, a.Limitations))
 	for i, row := range b.m.cite().SourceTable().Rows {
 		if s := &b.m.result.Sources[i]; s.Error != "" || s.Lines > 0 && s.UsableEvents() == 0 || s.Lines == 0 {
 			b.addText(b.m.styles.warning.Render, strings.Join(append(row.Warnings, row.Detail), " "))
@@ -334,9 +304,9 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 	}
 }
 
-// addCaveats adds the warnings that limit confidence in the result.
-func (b *answerBuilder) addCaveats() {
-	for _, d := range slices.Concat(b.m.overallSummary().Alerts, b.m.overallSummary().Limitations) {
+// addWarnings adds notes that limit confidence in the result.
+func (b *answerBuilder) addWarnings(notes []string) {
+	for _, d := range notes {
 		b.addText(b.m.styles.warning.Render, b.m.symbols.danger+" "+d)
 	}
 }

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -15,9 +16,11 @@ type chainSize struct{ quotes, effects int }
 
 // chainSizes is ordered from the most to the least detail. A quote is never shortened: if even the last size is too
 // tall, the page scrolls.
-var chainSizes = []chainSize{{5, 12}, {4, 12}, {3, 12}, {3, 4}, {2, 12}, {2, 6}, {2, 3}, {2, 1}, {1, 3}, {1, 1}, {1, 0}}
+var chainSizes = []chainSize{
+	{math.MaxInt, 12}, {4, 12}, {3, 12}, {3, 4}, {2, 12}, {2, 6}, {2, 3}, {2, 1}, {1, 3}, {1, 1}, {1, 0},
+}
 
-// chainBuilder lays out an incident as a tree: the cause with its evidence, and below it each effect, which unfolds
+// chainBuilder lays out an incident as a tree: the evidence of its cause, and below it each effect, which unfolds
 // into its own evidence. An incident without effects is only its evidence.
 type chainBuilder struct {
 	*answerBuilder
@@ -50,7 +53,7 @@ func (c *chainBuilder) build() {
 	day := c.chooseClock(effects)
 	title, hint, total := "Evidence", "", len(c.evidenceOf(c.root))
 	for _, e := range effects {
-		title, total = "Cause and effects", total+len(c.evidenceOf(e))
+		title, total = "Evidence and effects", total+len(c.evidenceOf(e))
 	}
 	quotes := c.quotesOf(c.root)
 	switch {
@@ -62,11 +65,8 @@ func (c *chainBuilder) build() {
 	if len(quotes)+len(effects) > 0 {
 		c.addHeading(title, strings.Trim(day+" · "+hint, " ·"))
 	}
-	if len(effects) == 0 {
-		c.addQuotes(c.root, "", "")
-	} else {
-		c.addLink(c.root, "", "", len(effects)-len(c.shown))
-	}
+	c.addQuotes(c.root, "", "")
+	c.addEffects(c.root, "", len(effects)-len(c.shown))
 	c.addOccurrences(c.root.incident, len(effects))
 }
 
@@ -120,33 +120,41 @@ func (c *chainBuilder) chooseClock(effects []*chainLink) string {
 // linkKey returns the item key of the row of in.
 func linkKey(in *incident) string { return "link " + in.id }
 
-// addLink adds the row of l after branch, and its contents after indent. hidden is the number of effects to mention in
-// a last row.
-func (c *chainBuilder) addLink(l *chainLink, branch, indent string, hidden int) {
-	key, sym := linkKey(l.incident), c.m.symbols
+// addLink adds the row of the effect l after branch, and its contents after indent.
+func (c *chainBuilder) addLink(l *chainLink, branch, indent string) {
+	key := linkKey(l.incident)
 	open, toggled := c.page.unfolded[key]
 	if !toggled {
-		open = l == c.root || c.page.showAllEvidence
+		open = c.page.showAllEvidence
 	}
 	u := answerItem{key: key, folds: true, open: open, time: incidentStart(l.finding), ignorePattern: l.finding.ID}
-	if l != c.root {
+	if l.incident.cause != c.root.incident {
 		u.parent = linkKey(l.incident.cause)
 	}
-	effects := slices.DeleteFunc(slices.Clone(l.effects), func(e *chainLink) bool { return !c.shown[e] })
 	inner := indent + "  "
-	if len(effects)+hidden > 0 {
-		inner = indent + sym.verticalBar + " "
+	if len(c.shownEffects(l)) > 0 {
+		inner = indent + c.m.symbols.verticalBar + " "
 	}
-	u.lines = c.formatLink(l, c.m.styles.dim.Render(branch)+c.foldSymbol(open)+" ", inner, open && l != c.root)
+	u.lines = c.formatLink(l, c.m.styles.dim.Render(branch)+c.foldSymbol(open)+" ", inner, open)
 	c.add(u)
 	if open {
 		c.addContents(l, inner)
 	}
+	c.addEffects(l, indent, 0)
+}
+
+func (c *chainBuilder) shownEffects(l *chainLink) []*chainLink {
+	return slices.DeleteFunc(slices.Clone(l.effects), func(e *chainLink) bool { return !c.shown[e] })
+}
+
+// addEffects adds the effects of l after indent. hidden is the number of effects to mention in a last row.
+func (c *chainBuilder) addEffects(l *chainLink, indent string, hidden int) {
+	effects, sym := c.shownEffects(l), c.m.symbols
 	for i, e := range effects {
 		if i < len(effects)-1 || hidden > 0 {
-			c.addLink(e, indent+sym.branch, indent+sym.verticalBar+" ", 0)
+			c.addLink(e, indent+sym.branch, indent+sym.verticalBar+" ")
 		} else {
-			c.addLink(e, indent+sym.lastBranch, indent+"  ", 0)
+			c.addLink(e, indent+sym.lastBranch, indent+"  ")
 		}
 	}
 	if hidden > 0 {
@@ -161,18 +169,8 @@ func (c *chainBuilder) addLink(l *chainLink, branch, indent string, hidden int) 
 // formatLink returns the row of l: its start, title and nodes. If whole is set, the title is wrapped, with indent
 // before the further lines, rather than truncated.
 func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool) []string {
-	d, style := l.finding, c.m.styles.plain.Render
-	title, nodes := cmp.Or(d.Headline, d.Title), d.Nodes
-	if l == c.root {
-		style = c.m.styles.bold.Render
-		if len(d.Place) > 0 { // only the headline names an inferred fault
-			nodes = d.Place
-		} else {
-			title = d.Title
-		}
-	} else { // the nodes that its row opens onto
-		nodes = summary.NodesWithLines(d)
-	}
+	d := l.finding
+	title, nodes := cmp.Or(d.Headline, d.Title), summary.NodesWithLines(d)
 	if at := c.clock.At(incidentStart(d)); at != "" {
 		lead += c.m.styles.dim.Render(at) + "  "
 	}
@@ -180,7 +178,7 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 	if len(c.m.result.Nodes) > 1 &&
 		slices.ContainsFunc(nodes, func(n string) bool { return !strings.Contains(title, n) }) {
 		where := nodeList(nodes)
-		if l != c.root && len(nodes) > max(2, len(d.Nodes)) {
+		if len(nodes) > max(2, len(d.Nodes)) {
 			where = "lines from " + where
 		}
 		facts = append(facts, sanitize(where))
@@ -191,8 +189,7 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 		facts = append(facts, "resolved")
 	}
 	room, right := min(c.w, 120)-1-width(lead), ""
-	if text := strings.Join(facts, " · "); text != "" && width(text) < room/2 &&
-		(l != c.root || width(title+"  "+text) <= room) {
+	if text := strings.Join(facts, " · "); text != "" && width(text) < room/2 {
 		right = "  " + text
 	}
 	room -= width(right)
@@ -200,19 +197,15 @@ func (c *chainBuilder) formatLink(l *chainLink, lead, indent string, whole bool)
 	if whole && title != "" {
 		rows = wrap(sanitize(title), room)
 	}
-	out := []string{lead + style(fitWidth(rows[0], room)) + c.m.styles.dim.Render(right)}
+	out := []string{lead + fitWidth(rows[0], room) + c.m.styles.dim.Render(right)}
 	for _, row := range rows[1:] {
-		out = append(out, c.m.styles.dim.Render(fitWidth(indent, width(lead)))+style(row))
+		out = append(out, c.m.styles.dim.Render(fitWidth(indent, width(lead)))+row)
 	}
 	return out
 }
 
 // addContents adds what an unfolded row contains. An effect ends with a row that opens it as a finding.
 func (c *chainBuilder) addContents(l *chainLink, indent string) {
-	if l == c.root {
-		c.addQuotes(l, indent, linkKey(l.incident))
-		return
-	}
 	if l.finding.Dial != nil {
 		c.addDialPath(report.PathToFault(c.m.result, c.root.finding, l.finding.Dial.Path), indent)
 	}

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
@@ -14,7 +13,7 @@ const minPlaceWidth = 60
 
 func (c *chainBuilder) answerOf(l *chainLink) *summary.Answer {
 	if c.answers[l] == nil {
-		c.answers[l] = summary.ForFinding(c.m.result, l.finding)
+		c.answers[l] = c.m.summaryOf(l.finding)
 	}
 	return c.answers[l]
 }
@@ -24,16 +23,12 @@ func (c *chainBuilder) quotesOf(l *chainLink) []summary.Quote {
 	if c.page.showAllEvidence {
 		return c.m.cite().FullEvidence(c.evidenceOf(l))
 	}
-	rows := c.m.cite().KeyEvidence(c.answerOf(l))
-	for l == c.root && len(rows) > c.size.quotes {
-		i := leastInformative(rows)
-		note := rows[i].Note
-		rows = slices.Delete(rows, i, i+1)
-		// Lines that share a note prove it only together.
-		if rest := slices.DeleteFunc(slices.Clone(rows),
-			func(q summary.Quote) bool { return note != "" && q.Note == note }); len(rest) > 1 {
-			rows = rest
-		}
+	if l != c.root {
+		return c.m.cite().KeyEvidence(c.answerOf(l))
+	}
+	var rows []summary.Quote
+	for _, line := range c.answerOf(l).StrongestEvidence(c.size.quotes) {
+		rows = append(rows, c.m.cite().Quote(line))
 	}
 	return rows
 }
@@ -47,24 +42,6 @@ func (c *chainBuilder) evidenceOf(l *chainLink) (rows []diagnosis.Evidence) {
 		}
 	}
 	return rows
-}
-
-// leastInformative returns the index of the lightest row, preferring one whose error another row also shows.
-func leastInformative(rows []summary.Quote) int {
-	errors := map[string]int{}
-	for i := range rows {
-		if rows[i].Phrase != "" && rows[i].Note == "" {
-			errors[rows[i].Phrase]++
-		}
-	}
-	least := 0
-	for i := range rows {
-		repeats, leastRepeats := errors[rows[i].Phrase] > 1, errors[rows[least].Phrase] > 1
-		if repeats && !leastRepeats || repeats == leastRepeats && rows[i].Weight <= rows[least].Weight {
-			least = i
-		}
-	}
-	return least
 }
 
 // addQuotes adds the evidence of l in aligned columns after indent. parent is the key of the row that folds it.

@@ -38,10 +38,14 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		sign, style := b.m.statusSymbol(in.Status)
 		mark, textStyle := " ", b.m.styles.plain.Render
 		if i == chosen {
-			mark, textStyle = b.m.symbols.chosen, b.m.styles.bold.Render
+			mark = b.m.symbols.chosen
+		}
+		isHeadline := i == chosen && !b.m.headlineShows(in.Title)
+		if isHeadline {
+			textStyle = b.m.styles.bold.Render
 		}
 		lead := fmt.Sprintf("%s %*d ", mark, len(strconv.Itoa(len(found))), i+1) +
-			style(sign+" "+fitWidth(in.When, timeWidth)) + "  "
+			style.Render(sign+" "+fitWidth(in.When, timeWidth)) + "  "
 		room, effects := b.w-1-width(lead), ""
 		if n := in.countEffects(); n > 0 && i != chosen && b.w >= 60 {
 			effects = "  +" + plural(n, "effect")
@@ -49,7 +53,7 @@ func (b *answerBuilder) addIncidentList(found []*incident, chosen int) {
 		lines := []string{
 			fitWidth(sanitize(in.Title), room-width(effects)) + b.m.styles.dim.Render(effects),
 		}
-		if i == chosen && !b.m.headlineShows(in.Title) {
+		if isHeadline {
 			lines = wrap(sanitize(in.Title), room)
 		}
 		u := b.incidentItem("incident ", in.Finding, in.key())

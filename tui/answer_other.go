@@ -11,7 +11,6 @@ import (
 
 // addOtherFindings adds notes, the findings that belong to no incident, other warnings and errors, and missing logs.
 func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []*incident) {
-	b.addBlankLine()
 	b.addHeading("Also in these logs", "")
 	for i, n := range slices.Concat(a.Suppressed, a.Notes, a.Details) {
 		u := answerItem{key: fmt.Sprint("note ", i)}
@@ -57,7 +56,7 @@ func (b *answerBuilder) addMessages(list summary.MessageList, hint string) {
 		b.addHeading(list.Title+" ("+textutil.Thousands(len(list.Types))+")", hint)
 	}
 	for _, t := range list.Types {
-		mark := b.m.styles.critical.Render(b.m.symbols.critical)
+		mark := b.m.styles.failure.Render(b.m.symbols.critical)
 		if t.Note != "" {
 			mark = b.m.symbols.info
 		} else if t.Level == "warning" {

@@ -18,7 +18,7 @@ type answerPage struct {
 	cur             int // index into items
 	chosen          incidentKey
 	showAllEvidence bool
-	layout          answerLayout
+	strip           stripSize
 	unfolded        map[string]bool      // by item key, the rows that the user has unfolded or folded
 	lanes           []rankedLane         // ordered for the chosen incident
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
@@ -62,6 +62,11 @@ func (m *Model) overallSummary() *summary.Answer {
 	return m.cachedSummary
 }
 
+// summaryOf returns the summary of one finding.
+func (m *Model) summaryOf(d *diagnosis.Diagnosis) *summary.Answer {
+	return m.overallSummary().About(m.result, d)
+}
+
 // cite returns the Citer for the result. It is cached until the result changes.
 func (m *Model) cite() *summary.Citer {
 	if m.cachedCiter == nil {
@@ -88,12 +93,12 @@ func (p *answerPage) sync(m *Model) {
 	}
 	first, had := p.items == nil, p.finding != nil
 	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
-	layout := p.layout
+	strip := p.strip
 	p.build(m, max(answerWidth(m.w), minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
 	p.cur = slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == was })
-	if p.cur < 0 || first || p.atInitialCursor && p.layout != layout || !had && (p.finding != nil || justLoaded) {
+	if p.cur < 0 || first || p.atInitialCursor && p.strip != strip || !had && (p.finding != nil || justLoaded) {
 		p.selectBestEvidence(m)
 		p.atInitialCursor = true
 	}
@@ -109,7 +114,6 @@ func (p *answerPage) selectBestEvidence(m *Model) {
 	}); i >= 0 {
 		p.cur = i
 	}
-	firstRow := p.cur
 	isBest := func(u answerItem) bool { return u.key != "" && u.key == p.bestEvidenceKey }
 	if i := slices.IndexFunc(p.items, isBest); i >= 0 {
 		p.cur = i
@@ -120,9 +124,6 @@ func (p *answerPage) selectBestEvidence(m *Model) {
 		return
 	}
 	p.shareCursorWithPages(m)
-	if p.layout.stepsFirst { // the other pages open at the evidence, but this one must not scroll to it
-		p.cur = firstRow
-	}
 }
 
 // shareCursorWithPages shares the line and time under the cursor with the other pages.

@@ -31,7 +31,10 @@ type compareSide struct {
 }
 
 // eventPair is one row of a comparison. Either event is nil if it occurred on the other side only.
-type eventPair struct{ a, b *diagnosis.Moment }
+type eventPair struct {
+	a, b *diagnosis.Moment
+	fact string // if set, the row compares this property of two incidents, and not an event
+}
 
 func (p *eventPair) diffMarker() string {
 	switch {
@@ -39,6 +42,8 @@ func (p *eventPair) diffMarker() string {
 		return "<"
 	case p.a == nil:
 		return ">"
+	case p.fact != "" && p.a.What != p.b.What:
+		return "|"
 	}
 	return "="
 }
@@ -64,7 +69,7 @@ func (m *Model) compareChoices() []promptItem {
 				if m.answer.finding == nil {
 					return m.notifyError("no incident to compare")
 				}
-				return m.openCompareView(m.incidentEvents(m.answer.finding), m.incidentEvents(d))
+				return m.compareIncidents(m.answer.finding, d)
 			},
 		})
 	}
@@ -81,7 +86,7 @@ func (m *Model) compareChoices() []promptItem {
 
 // incidentEvents returns the events during the incident d, with a margin before and after it.
 func (m *Model) incidentEvents(d *diagnosis.Diagnosis) compareSide {
-	t := compareSide{name: d.Title, local: true}
+	t := compareSide{name: summary.Title(d), local: true}
 	from, to := latestOccurrenceRange(d)
 	if len(d.Occurrences) == 0 && len(m.result.Diagnoses) == 1 {
 		t.events = m.latest.Events
@@ -116,16 +121,20 @@ func (m *Model) handleCompareMsg(msg compareLoadedMsg) tea.Cmd {
 	m.note = ""
 	a := compareSide{name: "these logs", events: m.latest.Events, local: true}
 	if m.answer.finding != nil {
-		a.name = m.answer.finding.Title
+		a.name = summary.Title(m.answer.finding)
 	}
 	return m.openCompareView(a, compareSide{name: msg.path, events: msg.update.Events})
 }
 
-// openCompareView aligns a and b and shows them side by side.
-func (m *Model) openCompareView(a, b compareSide) tea.Cmd {
+// openCompareView aligns a and b and shows them side by side, below any facts.
+func (m *Model) openCompareView(a, b compareSide, facts ...eventPair) tea.Cmd {
 	p := &compareView{a: a, b: b, firstDiff: -1}
 	p.a.events, p.b.events = splitByNode(a.events), splitByNode(b.events)
 	p.align()
+	if len(facts) > 0 {
+		p.pairs = append(facts, p.pairs...)
+		p.n, p.firstDiff = len(p.pairs), -1
+	}
 	if len(p.pairs) == 0 {
 		return m.notifyError("no events to compare")
 	}
@@ -211,13 +220,13 @@ func (v *compareView) align() {
 	for i, j := 0, 0; i < len(a) || j < len(b); {
 		switch {
 		case i < len(a) && j < len(b) && a[i] == b[j]:
-			v.pairs = append(v.pairs, eventPair{&v.a.events[i], &v.b.events[j]})
+			v.pairs = append(v.pairs, eventPair{a: &v.a.events[i], b: &v.b.events[j]})
 			i, j = i+1, j+1
 		case j == len(b) || i < len(a) && lcs[i+1][j] >= lcs[i][j+1]:
-			v.pairs = append(v.pairs, eventPair{&v.a.events[i], nil})
+			v.pairs = append(v.pairs, eventPair{a: &v.a.events[i]})
 			i++
 		default:
-			v.pairs = append(v.pairs, eventPair{nil, &v.b.events[j]})
+			v.pairs = append(v.pairs, eventPair{b: &v.b.events[j]})
 			j++
 		}
 	}
@@ -265,7 +274,7 @@ func (v *compareView) draw(m *Model, w, h int) []string {
 		other = truncateLeft(other, half-6)
 	}
 	out := []string{m.heading(v.a.name, "", half+1) + "   " + m.heading(other, "", half)}
-	low := 4
+	low := 5
 	if h < 12 {
 		low = 0
 	}
@@ -290,6 +299,9 @@ func (v *compareView) draw(m *Model, w, h int) []string {
 // drawSelected renders the selected row in full, because the two columns truncate it.
 func (v *compareView) drawSelected(m *Model, w int) []string {
 	q := &v.pairs[v.cur]
+	if q.fact != "" {
+		return m.drawFact(q, w)
+	}
 	title, who, o := "Selected event", "In both", q.a
 	if v.cur == v.firstDiff {
 		title = "First difference"
@@ -302,7 +314,7 @@ func (v *compareView) drawSelected(m *Model, w int) []string {
 	}
 	out := []string{m.heading(title, "d: next difference", w)}
 	for _, l := range wrap(who+": "+sanitize(o.Node)+" "+sanitize(o.What)+".", w-2) {
-		out = append(out, " "+m.styles.bold.Render(l))
+		out = append(out, " "+l)
 	}
 	return out
 }
@@ -317,6 +329,10 @@ func (v *compareView) formatRow(i, half int) string {
 		return fitWidth(fmt.Sprintf("%9s  %s %s", offset, sanitize(o.Node), sanitize(o.What)), half)
 	}
 	q := &v.pairs[i]
+	if q.fact != "" {
+		left := fitWidth(q.fact, factLabelWidth) + sanitize(q.a.What)
+		return fitWidth(left, half) + " " + q.diffMarker() + " " + fitWidth(sanitize(q.b.What), half)
+	}
 	return side(&v.a, q.a) + " " + q.diffMarker() + " " + side(&v.b, q.b)
 }
 
@@ -349,6 +365,9 @@ func (v *compareView) openSelected(m *Model) tea.Cmd {
 	}
 	if o := v.pairs[v.cur].b; o != nil && o.Source != "" && v.b.local {
 		return m.openLine(o.Source, o.Line)
+	}
+	if v.b.local {
+		return m.notifyError("this row has no log line")
 	}
 	return m.notifyError("that line is in the other logs; open them with: zlog tui " + v.b.name)
 }

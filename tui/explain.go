@@ -75,7 +75,9 @@ func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
 	} else {
 		out = append(out, explanationPart{"Error", k.Because, plain})
 	}
-	out = append(out, explanationPart{"Finding", k.findings, m.styles.bold.Render})
+	if d := m.answer.finding; m.view != viewAnswer || d == nil || k.findings != summary.Title(d) {
+		out = append(out, explanationPart{"Finding", k.findings, plain})
+	}
 	for i, c := range k.Causes[:min(3, len(k.Causes))] {
 		out = append(out, explanationPart{map[bool]string{true: "Possibly"}[i == 0], c, plain})
 	}

@@ -97,7 +97,7 @@ func (p *filesPage) drawDetails(m *Model, w int) []string {
 	row, plain := sources.Rows[p.cur], m.styles.plain.Render
 	text := &labeledText{m: m, w: w, indent: 9}
 	for _, warning := range row.Warnings {
-		text.addParagraph("Warning", warning, m.styles.danger.Render)
+		text.addParagraph("Warning", warning, m.styles.warning.Render)
 	}
 	text.addParagraph("File", row.Detail, plain)
 	for i, column := range sources.Columns {

@@ -54,7 +54,8 @@ func TestFormats_ShowTheAssembledContent(t *testing.T) {
 				if !strings.Contains(out, "shortened to fit into a comment") {
 					wants = append(wants, appendices...)
 					for _, row := range summary.NewCiter(outcome.Result).SourceTable().Limit(10, 0).Rows {
-						if format != "text" || !strings.HasSuffix(row.Detail, " 0 unparsed") {
+						if format != "text" || strings.HasSuffix(row.Detail, " unparsed") ||
+							strings.Contains(row.Detail, "overlaps") {
 							wants = append(wants, row.Detail)
 						}
 					}

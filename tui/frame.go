@@ -103,7 +103,7 @@ func (m *Model) headline() string {
 		head += " so far"
 	}
 	sign, style := m.statusSymbol(mark)
-	left := style(sign + " " + sanitize(head))
+	left := style.Bold(true).Render(sign + " " + sanitize(head))
 	for _, t := range []string{aside, afterSeparator(aside, " · ")} {
 		if t = sanitize(t); width(left)+2+width(t) <= m.w {
 			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.styles.dim.Render(t)
@@ -287,8 +287,11 @@ func (m *Model) bottomLines() []string {
 		from, to := m.log.selection(m)
 		note = plural(to-from+1, "line") + " selected: y copy, f filter by this time range, z zoom, Esc cancel"
 	}
-	if note == "" {
-		return []string{m.footer()}
+	switch note {
+	case "":
+		return []string{m.footer(m.w)}
+	case endOfInput: // it answers no key, so it must not hide them
+		return []string{style.Render(note) + "  " + m.footer(m.w-len(note)-2)}
 	}
 	lines := wrap(sanitize(note), m.w)
 	if len(lines) > 4 {
@@ -300,10 +303,16 @@ func (m *Model) bottomLines() []string {
 	return lines
 }
 
-// footer lists as many of the enabled keys as fit.
-func (m *Model) footer() string {
-	help := m.styles.bold.Render("?") + " help"
-	room := m.w - width(help)
+const endOfInput = "end of input"
+
+// footer lists as many of the enabled keys as fit in w cells. It always says how to get help and how to quit.
+func (m *Model) footer(w int) string {
+	quit := "q"
+	if m.canGoBack() {
+		quit = "^c"
+	}
+	help := m.styles.accent.Render("?") + " help  " + m.styles.accent.Render(quit) + " quit"
+	room := w - width(help)
 	acts := m.availableActions()
 	sort.SliceStable(acts, func(i, j int) bool { return acts[i].footerRank < acts[j].footerRank })
 	var b strings.Builder
@@ -315,7 +324,7 @@ func (m *Model) footer() string {
 		if a.footerRank == 1 && m.w >= 72 { // pad, so that the following keys do not shift
 			h.Desc = fmt.Sprintf("%-*s", len("show details"), h.Desc)
 		}
-		t := m.styles.bold.Render(h.Key) + " " + h.Desc + "  "
+		t := m.styles.accent.Render(h.Key) + " " + h.Desc + "  "
 		if width(b.String())+width(t) > room {
 			continue
 		}

@@ -214,7 +214,7 @@ func (p *prompt) drawHelp(m *Model, w, h int) []string {
 			}
 			lines = append(lines, " "+m.styles.accent.Render(item.group))
 		}
-		text := m.styles.bold.Render(fitWidth(item.key, helpKeyWidth)) + item.desc
+		text := m.styles.accent.Render(fitWidth(item.key, helpKeyWidth)) + item.desc
 		if !item.enabled {
 			text = m.styles.dim.Render(stripANSI(text))
 		}

@@ -22,7 +22,7 @@ var keyTests = map[string]struct {
 	"expand":        {[]string{"j"}, func(s *testScreen) bool { return strings.Contains(s.text(), "ctrl1.log:20") }},
 	"collapse":      {[]string{"k"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "ctrl1.log:10") }},
 	"tree-in":       {[]string{"j", "enter"}, func(s *testScreen) bool { return s.m.answer.currentItem().line == 20 }},
-	"tree-out":      {nil, func(s *testScreen) bool { return s.m.answer.currentItem().open }},
+	"tree-out":      {[]string{"j", "enter", "j"}, func(s *testScreen) bool { return s.m.answer.currentItem().open }},
 	"copy-step":     {[]string{"j", "j"}, func(s *testScreen) bool { return strings.HasSuffix(s.onlyFileContent(), "ziti rebuild\n") }},
 	"open-incident": {[]string{"g"}, func(s *testScreen) bool { return strings.HasPrefix(s.m.answer.currentItem().key, "line ") }},
 	"details":       {[]string{"2"}, func(s *testScreen) bool { return s.m.log.showDetails && strings.Contains(s.text(), "Raw line") }},

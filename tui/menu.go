@@ -33,7 +33,7 @@ func (me *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 func (me *menu) line(m *Model) string {
 	parts := []string{m.styles.accent.Render(me.title)}
 	for _, i := range me.items {
-		parts = append(parts, m.styles.bold.Render(i.key)+" "+i.label)
+		parts = append(parts, m.styles.accent.Render(i.key)+" "+i.label)
 	}
 	return strings.Join(parts, "  ")
 }

@@ -221,7 +221,7 @@ func (m *Model) notifyError(text string) tea.Cmd {
 func (m *Model) applyUpdate(u Update) {
 	changed := u.Result != nil && u.Result != m.latest.Result
 	if m.latest.Live && !u.Live && u.Err == nil {
-		m.notify("end of input")
+		m.notify(endOfInput)
 	}
 	if d := m.firstNewRootCause(u.Result); changed && u.Live && m.resultVersion > 0 && d != nil {
 		m.unseenKey = findingKey(d)

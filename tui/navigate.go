@@ -121,9 +121,12 @@ func (m *Model) escape() tea.Cmd {
 	return nil
 }
 
+// canGoBack reports whether anything other than the Answer page is in view.
+func (m *Model) canGoBack() bool { return m.view != viewAnswer || m.compare != nil }
+
 // quitOrGoBack exits the TUI from the Answer page. Elsewhere it acts like Esc.
 func (m *Model) quitOrGoBack() tea.Cmd {
-	if m.view != viewAnswer || m.compare != nil {
+	if m.canGoBack() {
 		return m.escape()
 	}
 	m.done = true

@@ -78,7 +78,7 @@ func (p *plainSession) printFinding(n int) {
 		return
 	}
 	in := list.all[n-1]
-	d, a := in.Finding, summary.ForFinding(p.m.result, in.Finding)
+	d, a := in.Finding, p.m.summaryOf(in.Finding)
 	p.selectIncident(in.key())
 	name := fmt.Sprintf("Finding %d", n)
 	if n <= list.count {
@@ -104,8 +104,8 @@ func (p *plainSession) printFinding(n int) {
 	if len(d.Occurrences) > 1 {
 		p.printWrapped("It occurred %d times. Type occurrence to list them.", len(d.Occurrences))
 	}
-	p.printSections(slices.Concat(summary.Actions(p.m.result, d), summary.Causes(d), p.m.cite().Reasoning(d),
-		summary.Background(d)))
+	next, rest := a.Plan()
+	p.printSections(slices.Concat(next, rest, summary.Causes(d), p.m.cite().Reasoning(d), summary.Background(d)))
 	p.printWrapped("Rule %s. Evidence: %s.", sanitize(summary.DescribeRule(d)), plural(len(d.Evidence), "line"))
 }
 

@@ -96,7 +96,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 	}
 	s.lines = append(s.lines, " "+head)
 	s.addParagraph("Clock", m.describeCorrection(id), plain)
-	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
+	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.plain.Render)
 	for _, f := range e.Fields {
 		k := sanitize(f.Key)
 		if width(k)+1 < s.indent {
@@ -123,7 +123,7 @@ func (m *Model) recordDetailLines(e *event.Event, id uint32, w int) []string {
 	}
 	s.addParagraph("Line", where, m.styles.dim.Render)
 	if e.Cut > 0 {
-		s.addParagraph("Truncated", plural(e.Cut, "byte")+" omitted", m.styles.danger.Render)
+		s.addParagraph("Truncated", plural(e.Cut, "byte")+" omitted", m.styles.warning.Render)
 	}
 	s.lines = append(s.lines, "", m.heading("Raw line", "", w))
 	for _, part := range sanitizeLines(truncateBytes(strings.TrimRight(e.Text, "\n"), 64<<10)) {

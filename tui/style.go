@@ -15,13 +15,14 @@ import (
 )
 
 // styles holds the text styles. They use the terminal's 16 colors, so that both light and dark backgrounds work. Color
-// is never the only indicator: a word or symbol always accompanies it.
+// is never the only indicator: a word or symbol always accompanies it. Bold is for the headline and the headings, and
+// for what is critical: a fatal line, or a step that loses data.
 type styles struct {
-	dim, bold, accent, command, danger, good lipgloss.Style
-	cursor, hit                              lipgloss.Style
-	critical, failure, warning               lipgloss.Style
-	plain                                    lipgloss.Style
-	nodes                                    []lipgloss.Style
+	dim, bold, accent, command, good lipgloss.Style
+	cursor, hit                      lipgloss.Style
+	critical, failure, warning       lipgloss.Style
+	plain                            lipgloss.Style
+	nodes                            []lipgloss.Style
 }
 
 func newStyles(color bool) *styles {
@@ -40,7 +41,7 @@ func newStyles(color bool) *styles {
 	}
 	st := &styles{
 		bold: r.NewStyle().Bold(true), dim: r.NewStyle().Faint(true), plain: r.NewStyle(),
-		accent: c("6"), command: c("6").Bold(true), danger: c("3").Bold(true), good: c("2").Bold(true),
+		accent: c("6"), command: c("6"), good: c("2"),
 		cursor: r.NewStyle().Reverse(true), hit: hit,
 		critical: c("1").Bold(true), failure: c("1"), warning: c("3"),
 	}
@@ -123,19 +124,19 @@ func (m *Model) levelSymbol(level string) (string, func(...string) string) {
 }
 
 // statusSymbol returns the symbol and style for a summary status.
-func (m *Model) statusSymbol(a summary.Status) (string, func(...string) string) {
+func (m *Model) statusSymbol(a summary.Status) (string, lipgloss.Style) {
 	switch a {
 	case summary.StatusProblem:
-		return m.symbols.critical, m.styles.critical.Render
+		return m.symbols.critical, m.styles.failure
 	case summary.StatusResolved:
 		if m.opt.ASCII {
-			return "o", m.styles.warning.Bold(true).Render
+			return "o", m.styles.warning
 		}
-		return m.symbols.failure, m.styles.warning.Bold(true).Render
+		return m.symbols.failure, m.styles.warning
 	case summary.StatusHealthy:
-		return m.symbols.good, m.styles.good.Render
+		return m.symbols.good, m.styles.good
 	}
-	return m.symbols.unclear, m.styles.warning.Bold(true).Render
+	return m.symbols.unclear, m.styles.warning
 }
 
 func (sym *symbols) severity(v diagnosis.Severity) string {

@@ -190,7 +190,7 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 			if o.Kind == diagnosis.IncidentResolved {
 				sign, style = m.statusSymbol(summary.StatusHealthy)
 			}
-			left, text = formatClock(o.Time.Time)+"  ", style(sign+" "+text)
+			left, text = formatClock(o.Time.Time)+"  ", style.Render(sign+" "+text)
 		}
 		right := ""
 		if o.Source != "" {

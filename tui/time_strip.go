@@ -129,13 +129,13 @@ func (s *timeStrip) columnMiddle(col int) time.Time {
 	return s.columnStart(col).Add(s.columnStart(col+1).Sub(s.columnStart(col)) / 2)
 }
 
-// stripHeight returns the number of rows that the time strip takes on the Answer page, with or without its lanes.
-func (m *Model) stripHeight(withLanes bool) int {
+// stripHeight returns the number of rows that a time strip of some size takes on the Answer page.
+func (m *Model) stripHeight(size stripSize) int {
 	n := len(m.visibleLanes())
-	if n == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
+	if size == noStrip || n == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
 		return 0
 	}
-	if !withLanes {
+	if size == histogramOnly {
 		n = 0
 	}
 	if m.h >= minIncidentRowHeight && m.incidents().count > 0 {
@@ -146,7 +146,7 @@ func (m *Model) stripHeight(withLanes bool) int {
 
 // hidesLanes reports whether the current page needs the rows that the lanes would take.
 func (m *Model) hidesLanes() bool {
-	return m.isLogCramped() || m.view == viewAnswer && m.answer.layout.hidesLanes
+	return m.isLogCramped() || m.view == viewAnswer && m.answer.strip != wholeStrip
 }
 
 // minIncidentRowHeight is the screen height from which the incident row is on every page.
@@ -154,7 +154,7 @@ const minIncidentRowHeight = 28
 
 // drawStrip renders the lanes, the histogram and the time axis from row y. It returns nil if there is no time range.
 func (m *Model) drawStrip(w, y int) []string {
-	if m.stripHeight(true) == 0 {
+	if m.stripHeight(wholeStrip) == 0 || m.view == viewAnswer && m.answer.strip == noStrip {
 		return nil
 	}
 	lanes := m.visibleLanes()
@@ -256,7 +256,7 @@ func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
 	p := stateWriter{m: m}
 	for c := range s.cols {
 		if c == here {
-			p.writeStyled(m.styles.bold.Render(m.symbols.verticalBar))
+			p.writeStyled(m.styles.plain.Render(m.symbols.verticalBar))
 			continue
 		}
 		state := laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
@@ -333,6 +333,9 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 	at := ""
 	if !m.cursorTime.IsZero() {
 		at = "at " + m.cursorTimeText()
+		if m.roleWidth() > 0 && !m.hidesLanes() { // the labels above are not those of the ends of the lanes
+			at = "state " + at
+		}
 	}
 	cells := []byte(strings.Repeat(" ", w+24))
 	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 && !m.hidesLanes() {
