@@ -29,7 +29,11 @@ type failure struct {
 type successes struct {
 	dialCount
 	first, last time.Time
+	readmits    bool // one of them is by a client that had been denied; see observation.isDenial
 }
+
+// canEnd reports whether the successes say anything about the failure before them.
+func (s *successes) canEnd(f failure) bool { return !s.first.IsZero() && (s.readmits || !f.isDenial()) }
 
 // newLedger returns the ledger of some outcomes.
 func newLedger(outcomes []*observation) *ledger {
@@ -44,6 +48,12 @@ func newLedger(outcomes []*observation) *ledger {
 		}
 	}
 	slices.SortStableFunc(l.failures, func(a, b failure) int { return a.at.Compare(b.at) })
+	deniedSince := map[string]time.Time{} // by client
+	for _, f := range slices.Backward(l.failures) {
+		if f.isDenial() {
+			deniedSince[f.clientKey] = f.at
+		}
+	}
 	l.successes = make([]successes, len(l.failures)+1)
 	for _, o := range outcomes {
 		if o.ok {
@@ -52,6 +62,9 @@ func newLedger(outcomes []*observation) *ledger {
 				s := &l.successes[l.index(at)]
 				s.add(o, count)
 				s.first, s.last = firstKnown(s.first, at), event.Later(s.last, at)
+				if since, wasDenied := deniedSince[o.clientKey]; wasDenied && at.After(since) {
+					s.readmits = true
+				}
 			})
 		}
 	}

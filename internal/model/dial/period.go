@@ -100,21 +100,22 @@ func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recove
 	for end = start + 1; ; end++ {
 		f, after := l.failures[end-1], &l.successes[end]
 		failed.add(f.observation, f.count)
+		hasWorked := after.canEnd(f)
+		isProven := hasWorked && isRecovery(failed.total(), succeeded.total(), after.total())
 		if end == len(l.failures) {
+			// One success is enough if every dial had failed in the second half of the outage.
 			half := f.at.Add(-f.at.Sub(l.failures[start].at) / 2)
-			isTotal := worked.Before(half) && !after.first.IsZero()
-			return end, isTotal || isRecovery(failed.total(), succeeded.total(), after.total())
+			return end, isProven || hasWorked && worked.Before(half)
 		}
 		next := l.failures[end]
 		switch pause := next.at.Sub(f.at); {
 		case pause <= max(event.Nearby, next.delay()): // the lines may be about the same dial
-		case after.first.IsZero() && (pause > health.MaxLull || isFresh(end)):
-			return end, false
-		case after.first.IsZero():
-		case pause > maxOutagePause || isFresh(end) || isRecovery(failed.total(), succeeded.total(), after.total()):
+		case isProven, isFresh(end), pause > health.MaxLull:
+			return end, hasWorked
+		case hasWorked && pause > maxOutagePause:
 			return end, true
 		}
-		if !after.first.IsZero() && next.delay() == 0 {
+		if hasWorked && next.delay() == 0 {
 			succeeded.merge(&after.dialCount)
 			worked = after.last
 		}

@@ -124,3 +124,28 @@ func TestServiceNames_LearnedFromArrivals(t *testing.T) {
 		}
 	}
 }
+
+func TestPeriods_OnlyDeniedClientEndsDenial(t *testing.T) {
+	for _, c := range []struct {
+		why, succeeds string
+		recovered     bool
+	}{
+		{"client-session posture", "monitor", false},
+		{"ingress-router no-policy", "monitor", false},
+		{"client-session posture", "laptop", true},
+		{"server refused", "monitor", true},
+	} {
+		var lines []*event.Match
+		for minute := range 20 {
+			when := at("08:00:00").Add(time.Duration(minute) * time.Minute)
+			if minute < 10 {
+				lines = append(lines, failedDial("er", minute, when, "ingress-router", c.why, "service wiki", "client laptop"))
+			} else {
+				lines = append(lines, successfulDial("host", minute, when, "host", "service wiki", "client "+c.succeeds))
+			}
+		}
+		if n := newNetwork(lines...); n.lastPeriod("wiki").IsFailing() == c.recovered {
+			t.Errorf("%s, then %s succeeds: %s; want recovered=%v", c.why, c.succeeds, describePeriods(n), c.recovered)
+		}
+	}
+}

@@ -48,11 +48,13 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 // logged, although the logs would show one, because they show earlier successful dials. For a service without
 // terminators, it is enough that the logs show an earlier terminator being created.
 func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
-	reason := ""
+	reason, r := "", route{service: n.names.Services.Name(service)}
 	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {
-		reason = failures[len(failures)-1].reason
+		last := failures[len(failures)-1]
+		if reason = last.reason; last.isDenial() {
+			r = last.route()
+		}
 	}
-	r := route{service: n.names.Services.Name(service)}
 	at = n.recoveryOn(r, reason, e)
 	successes := n.successesOn(r)
 	if reason == "nobody-hosts" && len(successes) == 0 {
@@ -173,6 +175,15 @@ func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observ
 
 // isServiceWide reports whether a reason affects every client alike, so that the success of any client ends the outage.
 func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
+
+// denials are the reasons that depend on who dials, or from where.
+var denials = []string{
+	"mfa", "no-policy", "no-router", "not-logged-in", "not-permitted", "posture", "router-not-allowed",
+}
+
+// isDenial reports whether the failure o concerns only its client, so that another client's success says nothing about
+// it. A monitor without a posture check keeps dialing a service that every laptop is denied.
+func (o *observation) isDenial() bool { return o.clientKey != "" && slices.Contains(denials, o.reason) }
 
 // route returns the route on which a success shows that the failure o is over.
 func (o *observation) route() route {

@@ -45,6 +45,9 @@ func (n *Network) StateOf(service string, r *diagnosis.Result) *ServiceState {
 // again. If the clocks cannot be compared, the last failure must be old by its own log.
 func (n *Network) hasWorkedSince(d *Dial, failures []*observation) bool {
 	last := latest(failures)
+	if last.isDenial() { // currentFailures has already looked for a success of the same client
+		return false
+	}
 	isOld := last.log.node.Last.Sub(last.lastTime()) > maxIncidentAge
 	return !last.time.IsZero() && slices.ContainsFunc(d.successes, func(o *observation) bool {
 		return (isOld || last.isComparableWith(o.log)) && o.lastTime().After(last.lastTime())
