@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -46,6 +47,17 @@ func (n *Network) lastPeriod(service string) *Period {
 		return &all[len(all)-1]
 	}
 	return &Period{}
+}
+
+// nextWorkingPeriod returns the first period without failures that has a dial from a time on, or nil.
+func (n *Network) nextWorkingPeriod(service string, from time.Time) *Period {
+	all := n.Periods(service)
+	for i := sort.Search(len(all), func(i int) bool { return !all[i].Last.Before(from) }); i < len(all); i++ {
+		if !all[i].IsFailing() {
+			return &all[i]
+		}
+	}
+	return nil
 }
 
 // outageStart returns when the failures of a service began that lead up to a time.

@@ -13,9 +13,10 @@ import (
 )
 
 const (
-	// minPhase is how long some dials must fail, and minRecovery how long they must work, to divide an outage.
-	minPhase    = 3 * event.Nearby
-	minRecovery = event.Related / 2
+	// minPhase is how long some dials must fail to be a phase of an outage.
+	minPhase = 3 * event.Nearby
+	// MinRecovery is how long an operation must work to divide two of its outages.
+	MinRecovery = event.Related / 2
 	// maxCatchUp is how long dials may keep failing after the node that they need has come back.
 	maxCatchUp = 8 * event.Nearby
 )
@@ -117,10 +118,10 @@ func (s *span) absorb(next *span, worked *Period) bool {
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	switch isPhase := s.isSignificant() && next.isSignificant(); {
 	case pause > maxOutagePause:
-	case (isPhase || s.isSignificant() && next.endsLogs) && worked != nil && pause >= minRecovery && !sparesSome:
+	case (isPhase || s.isSignificant() && next.endsLogs) && worked != nil && pause >= MinRecovery && !sparesSome:
 		next.opens = worked.From.Add(worked.Last.Sub(worked.From) / 2)
 		s.ended = s.last
-		if worked.From.Sub(s.last) <= minRecovery { // a later success does not date the recovery
+		if worked.From.Sub(s.last) <= MinRecovery { // a later success does not date the recovery
 			s.ended = worked.From
 		}
 	case isPhase && changed && s.isAtBackend():
@@ -237,14 +238,4 @@ func (n *Network) HasBoundary(services []string, from, to time.Time) bool {
 			return !s.last.Before(from) && !s.from.After(to) && (!s.opens.IsZero() || s.away != nil && s.away.isOwn)
 		})
 	})
-}
-
-// WorkedAgain returns the first success of the proven recovery that follows a failed dial, or the zero time.
-func (n *Network) WorkedAgain(service string, failed time.Time) time.Time {
-	for _, p := range n.Periods(service) {
-		if !p.IsFailing() && !p.From.Before(failed) {
-			return p.From
-		}
-	}
-	return time.Time{}
 }

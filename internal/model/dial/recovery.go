@@ -35,7 +35,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 		return time.Time{}
 	}
 	for r, reason := range routes {
-		next := n.recoveryOn(r, reason, e)
+		next := firstKnown(e.NextSuccess(n.successesOn(r)), n.nextRepair(r.service, reason, e))
 		if next.IsZero() {
 			return time.Time{}
 		}
@@ -44,36 +44,55 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	return at
 }
 
-// ServiceRecovery returns when a service first worked again after e, or the zero time. awaited is set if no recovery is
-// logged, although the logs would show one, because they show earlier successful dials. For a service without
-// terminators, it is enough that the logs show an earlier terminator being created.
-func (n *Network) ServiceRecovery(service string, e *health.Outage) (at time.Time, awaited bool) {
-	reason, r := "", route{service: n.names.Services.Name(service)}
-	if failures := selectDials(n.outcomes(service), false, time.Time{}, e.Last); len(failures) > 0 {
-		last := failures[len(failures)-1]
-		if reason = last.reason; last.isDenial() {
-			r = last.route()
-		}
-	}
-	at = n.recoveryOn(r, reason, e)
-	successes := n.successesOn(r)
-	if reason == "nobody-hosts" && len(successes) == 0 {
-		successes = n.hostedAt[r.service]
-	}
-	return at, at.IsZero() && len(successes) > 0 && successes[len(successes)-1].Sub(e.Last) < event.Simultaneous
+// A ServiceRecovery is what the logs show about a service after some of its dials failed.
+type ServiceRecovery struct {
+	// Dialed is the first success that proves the recovery, or zero. A lucky dial within a failing period is none.
+	Dialed time.Time
+	// At is the first sign of a recovery, or zero. It precedes Dialed if the missing terminator or router came back.
+	At time.Time
+	// IsAwaited is set if there is no such sign, although the logs would show one, as they did before the failures.
+	IsAwaited bool
 }
 
-// recoveryOn returns the first sign after e that the dials on a route work again. Depending on the reason of the last
-// failure, a new terminator or a router's reconnect counts as well as a successful dial.
-func (n *Network) recoveryOn(r route, reason string, e *health.Outage) time.Time {
-	next := e.NextSuccess(n.successesOn(r))
+// RecoveryOf returns whether and when a service worked again after the failures from one time to another.
+func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceRecovery) {
+	reason, r := "", route{service: n.names.Services.Name(service)}
+	l := n.ledgerOf(service)
+	if i := l.index(last.Add(1)); i > 0 {
+		f := l.failures[i-1]
+		if reason = f.reason; f.isDenial() {
+			r = f.route()
+		}
+	}
+	signs := n.successesOn(r)
+	failures := &health.Outage{From: from, Last: last}
+	switch p := n.nextWorkingPeriod(service, last); {
+	case p == nil:
+	case reason == "" || p.From.Before(last): // the periods do not know these failures, whose lines are not traced
+		rec.Dialed = failures.NextSuccess(signs)
+	default:
+		rec.Dialed, _ = health.FirstBetween(signs, p.From, time.Time{})
+	}
+	rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
+
+	if reason == "nobody-hosts" && len(signs) == 0 {
+		signs = n.hostedAt[r.service]
+	}
+	workedOnlyBefore := len(signs) > 0 && signs[len(signs)-1].Sub(last) < event.Simultaneous
+	rec.IsAwaited = rec.At.IsZero() && workedOnlyBefore
+	return rec
+}
+
+// nextRepair returns when a service got back, after e, the terminator or the router whose lack is the reason of its
+// last failure. It returns the zero time for any other reason.
+func (n *Network) nextRepair(service, reason string, e *health.Outage) (at time.Time) {
 	if isServiceWide(reason) {
-		next = firstKnown(next, e.NextRepair(n.hostedAt[r.service]))
+		at = e.NextRepair(n.hostedAt[service])
 	}
 	if reason == "router-gone" {
-		next = firstKnown(next, n.routerReturn(e.From, e.Last))
+		at = firstKnown(at, n.routerReturn(e.From, e.Last))
 	}
-	return next
+	return at
 }
 
 // RouteSuccesses returns the times, in order, at which the route of some failed dials worked or got the terminator that

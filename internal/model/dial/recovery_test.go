@@ -71,7 +71,7 @@ func TestRecovery_OutageGoesOn(t *testing.T) {
 func TestServiceRecovery_NewTerminator(t *testing.T) {
 	for why, want := range map[string]time.Time{"host nobody-hosts": at("08:21:00"), "unsure host-refused": {}} {
 		n := newNetwork(append(failedDials("controller", why, "service wiki", 10, 20), newTerminator("08:21:00"))...)
-		if got, _ := n.ServiceRecovery("s1", &health.Outage{From: at("08:10:00"), Last: at("08:20:00")}); !got.Equal(want) {
+		if got := n.RecoveryOf("s1", at("08:10:00"), at("08:20:00")).At; !got.Equal(want) {
 			t.Errorf("after %s: %v, want %v", why, got, want)
 		}
 	}

@@ -22,7 +22,7 @@ func (n *Network) StateOf(service string, r *diagnosis.Result) *ServiceState {
 	d, failures := n.newDial(service)
 	current, earlier := r.Incidents()
 	failing := n.currentFailures(failures, d.successes)
-	if len(failing) > 0 && n.hasWorkedSince(d, failing) {
+	if len(failing) > 0 && n.hasRecoveredFrom(d, latest(failing)) {
 		failing = nil
 	}
 	s := &ServiceState{Trace: d}
@@ -41,17 +41,14 @@ func (n *Network) StateOf(service string, r *diagnosis.Result) *ServiceState {
 	return s
 }
 
-// hasWorkedSince reports whether any client's dial succeeded after some failures, because many clients do not dial
-// again. If the clocks cannot be compared, the last failure must be old by its own log.
-func (n *Network) hasWorkedSince(d *Dial, failures []*observation) bool {
-	last := latest(failures)
-	if last.isDenial() { // currentFailures has already looked for a success of the same client
+// hasRecoveredFrom reports whether a service recovered after a failure. If no log with a success has a clock that can
+// be compared, the failure must also be old by its own log.
+func (n *Network) hasRecoveredFrom(d *Dial, last *observation) bool {
+	if last.time.IsZero() || n.RecoveryOf(d.Service, last.lastTime(), last.lastTime()).Dialed.IsZero() {
 		return false
 	}
 	isOld := last.log.node.Last.Sub(last.lastTime()) > maxIncidentAge
-	return !last.time.IsZero() && slices.ContainsFunc(d.successes, func(o *observation) bool {
-		return (isOld || last.isComparableWith(o.log)) && o.lastTime().After(last.lastTime())
-	})
+	return isOld || slices.ContainsFunc(d.successes, func(o *observation) bool { return last.isComparableWith(o.log) })
 }
 
 // failingIn returns the first of some incidents in which the dials of a service fail, and the part of those dials that

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/candidates"
+	"zlog/internal/pipeline/decide/divide"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/internal/pipeline/decide/link"
@@ -19,14 +20,14 @@ func linkBySubject(clusters []*finding.Scope, judged [][]*finding.Judged, checks
 	judged = slices.Clone(judged)
 	changed := false
 	for i, s := range clusters {
-		if apart := judgeApart(s, linked.Subjects(s)); apart != nil {
+		if apart := judgeApart(s, divide.Subjects(s, linked.Found)); apart != nil {
 			judged[i], changed = apart, true
 		}
 	}
 	if !changed {
 		return linked
 	}
-	if apart := link.Run(append(slices.Concat(judged...), checks...)); !apart.RepeatsFault() {
+	if apart := link.Run(append(slices.Concat(judged...), checks...)); !divide.RepeatsFault(apart.Found) {
 		return apart
 	}
 	return linked
@@ -34,22 +35,23 @@ func linkBySubject(clusters []*finding.Scope, judged [][]*finding.Judged, checks
 
 // judgeApart judges each subject of a cluster as if nothing else had failed, and the rest of the cluster without them.
 // It returns nil if no subject is a problem on its own.
-func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judged) {
+func judgeApart(s *finding.Scope, subjects []divide.Subject) (all []*finding.Judged) {
 	apart := map[*event.Match]bool{}
 	for _, subject := range subjects {
+		lines, shared := setOf(subject.Lines), setOf(subject.Shared)
 		part := s.Part(subject.Name, func(m *event.Match) bool {
 			sig := s.Rules.Signature(m.Signature)
-			isContext := sig != nil && sig.Severity == diagnosis.Info || subject.Shared[m]
-			return subject.Lines[m] || isContext && !subject.Foreign[m]
+			isContext := sig != nil && sig.Severity == diagnosis.Info
+			return lines[m] || shared[m] || isContext
 		})
 		part.Phase = subject.Phase
 		own := slices.DeleteFunc(judgeScope(part), func(c *finding.Judged) bool {
 			return !slices.ContainsFunc(slices.Concat(c.Lines, c.Facts()),
-				func(m *event.Match) bool { return subject.Lines[m] })
+				func(m *event.Match) bool { return lines[m] })
 		})
 		if slices.ContainsFunc(own, (*finding.Judged).IsProblem) {
 			all = append(all, own...)
-			maps.Copy(apart, subject.Lines)
+			maps.Copy(apart, lines)
 		}
 	}
 	if len(all) == 0 {
@@ -61,4 +63,12 @@ func judgeApart(s *finding.Scope, subjects []link.Subject) (all []*finding.Judge
 func judgeScope(s *finding.Scope) []*finding.Judged {
 	listed, _ := candidates.FromLogs(s)
 	return judge.Run(s, listed).Found
+}
+
+func setOf(lines []*event.Match) map[*event.Match]bool {
+	set := make(map[*event.Match]bool, len(lines))
+	for _, m := range lines {
+		set[m] = true
+	}
+	return set
 }

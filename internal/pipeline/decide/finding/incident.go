@@ -8,8 +8,17 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/rules"
+)
+
+const (
+	// Lag is the longest delay between a cause and its first line, which a TCP timeout, a backoff or the wait for the
+	// next dial can produce.
+	Lag = 2 * event.Related
+	// Together is how close the onsets of two failures must be to suggest one cause.
+	Together = 3 * event.Nearby
 )
 
 // An Edge is a connection that fails: one line of an observer about a target.
@@ -42,6 +51,24 @@ type Failure struct {
 	Displaced bool // the timestamps are far outside the period of the other logs
 
 	JoinedBy table.Rule // the row that added the failure to its incident; zero for the first failure
+}
+
+// LastOccurrence returns the last occurrence of f, whose status is that of the failure.
+func (f *Failure) LastOccurrence() diagnosis.Occurrence { return f.Occurrences[len(f.Occurrences)-1] }
+
+// HasRecovered reports whether a success ended the last occurrence of f, which had lasted too long to be one turn of a
+// flapping connection.
+func (f *Failure) HasRecovered() bool {
+	o := f.LastOccurrence()
+	endedBySuccess := o.Status == diagnosis.Resolved && o.Until.After(o.Last.Time)
+	return endedBySuccess && o.Until.Sub(o.From.Time) > dial.MinRecovery
+}
+
+// IsFromHistory reports whether a rule concluded f from the logs of all controllers: a rule about the Raft cluster, or
+// about certificates.
+func (f *Failure) IsFromHistory() bool {
+	isTrustRule := f.Of.Kind == Rule && f.Layer == rules.TrustLayer
+	return isTrustRule || f.Of.IsClusterRule()
 }
 
 // An Incident is a set of failures with one cause.

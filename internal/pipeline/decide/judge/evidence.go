@@ -96,7 +96,7 @@ func (j *judge) servicesWorkedAgain(c *finding.Judged) (at time.Time) {
 	for _, fact := range c.Facts() {
 		dials := j.Dials.Incident(fact)
 		for i := 0; dials != nil && i < len(dials.Services); i++ {
-			next := j.Dials.WorkedAgain(dials.Services[i], fact.LastAt)
+			next := j.Dials.RecoveryOf(dials.Services[i], fact.At, fact.LastAt).Dialed
 			if next.IsZero() {
 				return next
 			}

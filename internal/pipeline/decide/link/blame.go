@@ -16,11 +16,11 @@ import (
 // explanations that were tested.
 func (n *network) blame(g *group) *finding.Fault {
 	lead := g.Lead()
-	if isClusterRule(lead.Of) || lead.Of.IsConclusiveBug() {
+	if lead.Of.IsClusterRule() || lead.Of.IsConclusiveBug() {
 		return nil
 	}
 	fault := n.explain(g)
-	if !fromHistory(lead) || fault != nil && fault.IsShared {
+	if !lead.IsFromHistory() || fault != nil && fault.IsShared {
 		return fault
 	}
 	// A rule about certificates has already named a node. Its answer stands, unless it blames the nodes that report

@@ -86,7 +86,7 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 // failure.
 func (g *group) isInterruption() bool {
 	provisional := generic.Every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
-	recoveredElsewhere := g.Status == diagnosis.Resolved && lastOccurrence(g.Lead()).Status != diagnosis.Resolved
+	recoveredElsewhere := g.Status == diagnosis.Resolved && g.Lead().LastOccurrence().Status != diagnosis.Resolved
 	return provisional && (recoveredElsewhere || len(g.Members) == 1 && g.Lead().Of.Stray)
 }
 

@@ -91,7 +91,7 @@ func (o onset) isTooLate(c *change.Change) bool {
 func (o onset) canFollow(c *change.Change) bool {
 	g, lead := o.g, o.g.Lead()
 	// An edit of the data model cannot cause a network error, or take a node down.
-	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !fromHistory(lead)
+	isOpen := g.Fault == nil && lead.Class == "" && !lead.Own && !lead.IsFromHistory()
 	switch {
 	case g.Fault != nil && g.Fault.Trigger == c.Line: // the text of the fault describes it
 		return false
@@ -147,7 +147,7 @@ func canFollowLocalChange(g *group, involved inventory.Set) bool {
 	if hasTrigger || losesPackets || lead.Class == rules.Silence {
 		return false
 	}
-	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !isClusterRule(lead.Of)
+	isLocal := len(nodes) == 1 && lead.Layer != rules.BackendLayer && !lead.Of.IsClusterRule()
 	return isLocal && (!lead.Own || len(health.Attempts(lead.Lines)) >= 2)
 }
 

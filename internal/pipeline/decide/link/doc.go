@@ -5,7 +5,7 @@
 // Run first applies what the rules and the lines say about pairs of candidates (relations.go). It then takes these
 // steps for each cluster (incident.go):
 //
-//  1. Cut each candidate into failures (cut.go), and find the nodes and the error of each (failure.go).
+//  1. Have package divide cut each candidate into failures, and find their nodes and errors (failure.go).
 //  2. Group the failures into incidents (group.go, with the table in bonds.go), and choose each lead (precedence.go).
 //  3. Find the fault behind each incident (blame.go, with the table in explanations.go), and its place (place.go).
 //  4. Find its times and status (date.go), its impact (impact.go), its clues (clues.go) and its map (map.go).

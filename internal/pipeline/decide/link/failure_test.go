@@ -93,8 +93,8 @@ func TestSplitPeriodic(t *testing.T) {
 	const turns, others = "a api 10,11,110,210 t1> retried", "; z edge 10 t2> resolved; z edge 110 t2> resolved"
 	const whole, split = "ongoing 10-", "resolved 10-11; resolved 110-110; ongoing 210-"
 	check(t, func(s *scenario) any {
-		all := generic.Filter(s.net.splitPeriodic(s.failures()), func(f *finding.Failure) bool { return f.Of.ID == "a" })
-		return list(all, func(f *finding.Failure) string { return course(lastOccurrence(f)) })
+		all := generic.Filter(s.net.cutter().IntoTurns(s.failures()), func(f *finding.Failure) bool { return f.Of.ID == "a" })
+		return list(all, func(f *finding.Failure) string { return course(f.LastOccurrence()) })
 	}, []row{
 		{"most turns coincide with other failures", turns + others + "; t1 logs 300", split},
 		{"only the first does", turns + "; z edge 10 t2>", whole},

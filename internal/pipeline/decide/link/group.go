@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -110,9 +111,9 @@ func involvedObservers(f *finding.Failure) inventory.Set {
 // recovery of their own, so once the lead is resolved, the other failures count as ended.
 func (g *group) end() time.Time {
 	end := g.last
-	leadEnded := lastOccurrence(g.Lead()).Status == diagnosis.Resolved
+	leadEnded := g.Lead().LastOccurrence().Status == diagnosis.Resolved
 	for _, f := range g.Members {
-		if o := lastOccurrence(f); o.Status == diagnosis.Ongoing && !leadEnded {
+		if o := f.LastOccurrence(); o.Status == diagnosis.Ongoing && !leadEnded {
 			return end.AddDate(100, 0, 0)
 		} else if !f.Displaced {
 			end = event.Later(end, o.End())
@@ -199,3 +200,13 @@ func (g *group) explainsCached(effects *group) strength {
 
 // midpoint returns the time halfway between the first and the last failure of g.
 func (g *group) midpoint() time.Time { return g.start.Add(g.last.Sub(g.start) / 2) }
+
+// beginsAfter reports whether g began too long after the end of an earlier group to continue it. A proven recovery
+// leaves less room than a pause, and the history of the cluster proves the end of even a short trouble.
+func (g *group) beginsAfter(end time.Time, earlier *group) bool {
+	pause := g.start.Sub(end)
+	if lead := earlier.Lead(); lead.HasRecovered() || lead.Of.Trouble() != nil {
+		return pause > dial.MinRecovery
+	}
+	return pause > lag
+}

@@ -203,7 +203,7 @@ func TestDropBystanders(t *testing.T) {
 func TestSplitAtRelapses(t *testing.T) {
 	const relapse = "a control 10 r1> resolved=20; a control 35 r1>; "
 	check(t, func(s *scenario) any {
-		return list(s.net.splitAtRelapses(s.failures()), func(f *finding.Failure) string {
+		return list(s.net.cutter().AtRelapses(s.failures()), func(f *finding.Failure) string {
 			return words(f.Of.ID, period(f.Start, f.Last))
 		})
 	}, []row{

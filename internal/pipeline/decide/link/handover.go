@@ -33,7 +33,7 @@ func (n *network) handOver(groups []*group) []*group {
 				kept = append(kept, f)
 				continue
 			}
-			before, after := n.splitAfter(f, end)
+			before, after := n.cutter().After(f, end)
 			if before != nil {
 				kept = append(kept, before)
 			}
@@ -59,14 +59,14 @@ func (n *network) endOfCause(g *group) (end time.Time) {
 		return end
 	}
 	for _, f := range generic.Filter(g.Members, func(f *finding.Failure) bool { return !passesErrorOn(f) }) {
-		last := lastOccurrence(f)
+		last := f.LastOccurrence()
 		end = event.Later(end, last.End())
 	}
 	services := lead.Targets.OfKind(inventory.Service).Names()
 	workedAgain := lead.OnDemand && len(services) > 0 && generic.Every(services, func(service string) bool {
-		return !n.Dials.WorkedAgain(service, lead.Last).IsZero()
+		return !n.Dials.RecoveryOf(service, lead.Start, lead.Last).Dialed.IsZero()
 	})
-	if !workedAgain && lastOccurrence(lead).Status != diagnosis.Resolved {
+	if !workedAgain && lead.LastOccurrence().Status != diagnosis.Resolved {
 		return time.Time{}
 	}
 	return end

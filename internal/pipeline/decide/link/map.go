@@ -249,7 +249,7 @@ func (n *network) mapPlace(m *mapBuilder, g *group) {
 // mapRaftPeers adds the connections that the observers of a Raft incident had to other controllers in its middle.
 func (n *network) mapRaftPeers(m *mapBuilder, g *group) {
 	lead := g.Lead()
-	if g.Fault != nil || lead.Own || lead.Layer == rules.TrustLayer || !fromHistory(lead) {
+	if g.Fault != nil || lead.Own || lead.Layer == rules.TrustLayer || !lead.IsFromHistory() {
 		return
 	}
 	for _, node := range n.History.Nodes {

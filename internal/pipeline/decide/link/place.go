@@ -34,11 +34,11 @@ func (n *network) findPlace(g *group) inventory.Set {
 	case dials != nil && isLastRun(lead):
 		return n.hopsAtFault(dials)
 	// When a node rejects a controller, either may be at fault.
-	case fromHistory(lead) && lead.Layer == rules.TrustLayer:
-		if len(lead.Targets.OfKind(inventory.Controller)) == 0 || isClusterRule(lead.Of) {
+	case lead.IsFromHistory() && lead.Layer == rules.TrustLayer:
+		if len(lead.Targets.OfKind(inventory.Controller)) == 0 || lead.Of.IsClusterRule() {
 			return lead.Observers
 		}
-	case fromHistory(lead):
+	case lead.IsFromHistory():
 		return n.controllersAtFault(g)
 	}
 	return nil

@@ -61,7 +61,7 @@ func layerRank(f *finding.Failure) int {
 	switch c := f.Of; {
 	case c.IsConclusiveBug():
 		return -1
-	case fromHistory(f) && f.Class != rules.Resource: // only a failure of the host comes first
+	case f.IsFromHistory() && f.Class != rules.Resource: // only a failure of the host comes first
 		return min(2*f.Layer.Depth(), 1)
 	case c.Unconfirmed && !f.Own && f.Class.Layer() == "": // an excerpt of a brief disruption
 		return 2 * rules.DialLayer.Depth()
@@ -103,15 +103,4 @@ func originOf(f *finding.Failure, among []*finding.Failure) *finding.Failure {
 		f = among[i]
 	}
 	return f
-}
-
-// fromHistory reports whether a rule concluded f from the logs of all controllers: a rule about the Raft cluster, or
-// about certificates.
-func fromHistory(f *finding.Failure) bool {
-	return isClusterRule(f.Of) || f.Of.Kind == finding.Rule && f.Layer == rules.TrustLayer
-}
-
-// isClusterRule reports whether c is a diagnosis rule about the Raft cluster.
-func isClusterRule(c *finding.Linked) bool {
-	return c.Kind == finding.Rule && c.Rule.Program != "any"
 }

@@ -71,7 +71,7 @@ func reporters(h *hypothesis) *finding.Fault {
 	lead := h.g.Lead()
 	for _, f := range h.g.Members {
 		namesFault := f.Layer == lead.Layer && f.Reason != nil && h.n.Rules.FaultText(f.Reason.ID) != nil
-		if !namesFault || fromHistory(lead) {
+		if !namesFault || lead.IsFromHistory() {
 			continue
 		}
 		fault := &finding.Fault{ID: f.Reason.ID, Reason: f.Reason, Place: inventory.Set{}}
@@ -110,7 +110,7 @@ func rejecters(h *hypothesis) *finding.Fault {
 func displaced(h *hypothesis) *finding.Fault {
 	fault := &finding.Fault{Place: inventory.Set{}}
 	for _, f := range h.g.Members {
-		if f.Displaced && !fromHistory(h.g.Lead()) {
+		if f.Displaced && !h.g.Lead().IsFromHistory() {
 			maps.Copy(fault.Place, f.Observers)
 		}
 	}

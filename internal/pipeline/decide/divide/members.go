@@ -1,4 +1,4 @@
-package link
+package divide
 
 import (
 	"slices"
@@ -15,29 +15,47 @@ import (
 	"zlog/rules/solve"
 )
 
+// byTrouble divides the findings that report several kinds of trouble in a cluster.
+func (d *division) byTrouble() (all []Subject) {
+	for _, c := range finding.OfKind(d.found, finding.Rule) {
+		all = append(all, troubleSubjects(c, d.found)...)
+	}
+	return all
+}
+
+// byRecoveredMembers divides the findings about controllers that crashed, of which only some have come back.
+func (d *division) byRecoveredMembers() (all []Subject) {
+	for _, c := range finding.OfKind(d.found, finding.Rule) {
+		all = append(all, recoveredSubjects(c)...)
+	}
+	return all
+}
+
 // troubleSubjects returns a subject for each kind of trouble that c reports, except the one that lasts longest into the
-// logs. A finding has one headline and one member table. The lines of each subject are added to taken.
-func troubleSubjects(c *finding.Linked, found []*finding.Linked, taken map[*event.Match]bool) (all []Subject) {
+// logs. A finding has one headline and one member table.
+func troubleSubjects(c *finding.Linked, found []*finding.Linked) (all []Subject) {
 	troubles := c.Troubles()
 	var kinds []*cluster.Trouble // the last of each kind
 	for _, t := range troubles {
 		kinds = append(slices.DeleteFunc(kinds, t.IsRelapseOf), t)
 	}
-	for i := 0; i < len(kinds)-1 && len(kinds) <= maxSubjects; i++ {
-		kind := kinds[i]
+	if !isDivisible(len(kinds)) {
+		return nil
+	}
+	for _, kind := range kinds[:len(kinds)-1] {
 		if kind.Subject != nil && kind.End().After(kinds[len(kinds)-1].From) {
 			continue // members that are in trouble together are told together
 		}
 		own := withoutOtherTroubles(c, found, linesDuring(c, generic.Filter(troubles, kind.IsRelapseOf)))
 		name := textutil.And(cluster.Names(kind.Members)) + " from " + kind.From.UTC().Format(time.RFC3339)
-		all = append(all, memberSubject(c, name, own, taken))
+		all = append(all, memberSubject(c, name, own))
 	}
 	return all
 }
 
 // recoveredSubjects returns a subject for the controllers of c that crashed and have come back, if another is still
 // down. The headline of an ongoing finding must not name a node that is running.
-func recoveredSubjects(c *finding.Linked, taken map[*event.Match]bool) []Subject {
+func recoveredSubjects(c *finding.Linked) []Subject {
 	back := generic.Filter(c.Subjects, (*solve.Subject).Recovered)
 	isAboutCrashes := c.Rule.Layer == rules.ProcessLayer && c.Rule.Program != "any"
 	if !isAboutCrashes || len(back) == 0 || len(back) == len(c.Subjects) {
@@ -52,14 +70,14 @@ func recoveredSubjects(c *finding.Linked, taken map[*event.Match]bool) []Subject
 		}
 	}
 	slices.Sort(names)
-	return []Subject{memberSubject(c, textutil.And(slices.Compact(names)), lines, taken)}
+	return []Subject{memberSubject(c, textutil.And(slices.Compact(names)), lines)}
 }
 
 // linesDuring returns the facts that report some troubles of c, and the warnings and errors during them. It includes
 // the facts of the rules that c includes, such as the crash behind a loss of quorum.
 func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match {
 	s := c.Scope
-	lines := generic.Filter(s.Matches, func(m *event.Match) bool { return isFailureLine(s, m) })
+	lines := failureLines(s)
 	for _, id := range c.Rule.Includes {
 		if included := s.Rules.Diagnosis(id); included != nil {
 			isSeen := func(fact *event.Match) bool { return sees(included, fact) }
@@ -80,7 +98,7 @@ func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match 
 // away for an hour, and meanwhile quorum is lost for a minute: the leader's stepping down belongs to that loss.
 func withoutOtherTroubles(c *finding.Linked, found []*finding.Linked, lines []*event.Match) []*event.Match {
 	others := generic.Filter(found, func(o *finding.Linked) bool {
-		return o.Scope == c.Scope && o.Kind == finding.Rule && o.Trouble() != nil
+		return o.Kind == finding.Rule && o.Trouble() != nil
 	})
 	return slices.DeleteFunc(lines, func(m *event.Match) bool {
 		accountsFor := func(o *finding.Linked) bool {
@@ -97,14 +115,11 @@ func sees(rule *rules.Diagnosis, fact *event.Match) bool {
 	})
 }
 
-// memberSubject returns a subject of c with those of some lines that are not taken yet.
-func memberSubject(c *finding.Linked, name string, own []*event.Match, taken map[*event.Match]bool) Subject {
-	subject := Subject{Name: name, Lines: map[*event.Match]bool{}, Shared: map[*event.Match]bool{}}
+// memberSubject returns a subject of c with some lines.
+func memberSubject(c *finding.Linked, name string, lines []*event.Match) Subject {
+	subject := Subject{Name: name, Lines: lines}
 	for _, solved := range c.Subjects {
-		for _, m := range solved.Recoveries {
-			subject.Shared[m] = true
-		}
+		subject.Shared = append(subject.Shared, solved.Recoveries...)
 	}
-	subject.take(own, taken)
 	return subject
 }

@@ -1,0 +1,95 @@
+package divide
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/model/dial"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A wave is the routers that failed at about the same time, and the tunnelers that lost their controller at that time.
+type wave struct {
+	onset time.Time
+	nodes inventory.Set
+}
+
+// byRouter divides the incidents that have several waves. Routers that failed long apart have only their messages in
+// common.
+func (d *division) byRouter() (all []Subject) {
+	for _, inc := range d.whole {
+		// A certificate or DNS error is never split, because it fails each router only when that router next connects.
+		if lead := inc.Lead(); lead.Layer.Depth() < rules.ControlLayer.Depth() || lead.Class == rules.DNS {
+			continue
+		}
+		waves := wavesOf(d.Scope, inc)
+		if !isDivisible(len(waves)) {
+			continue
+		}
+		outages := make([]dial.Outage, len(waves))
+		for i, w := range waves {
+			outages[i] = w.outageIn(inc)
+		}
+		for i, subject := range d.subjectsOf(outages) {
+			subject.Name = strings.Join(waves[i].nodes.OfKind(inventory.Router).Names(), ", ")
+			all = append(all, subject)
+		}
+	}
+	return all
+}
+
+// outageIn returns the part of an incident that concerns the nodes of w and the services that depend on them.
+func (w wave) outageIn(inc *finding.Incident) dial.Outage {
+	o := dial.Outage{From: w.onset, Last: inc.End(), Nodes: w.nodes.Names()}
+	for _, service := range inc.Services.Sorted() {
+		if inventory.NewSet(service).WithProviders().Meets(w.nodes) {
+			o.Services = append(o.Services, service.Name)
+		}
+	}
+	return o
+}
+
+// wavesOf returns, in order, the waves of an incident. A router counts only if it stayed disconnected for ten minutes.
+func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
+	onset := map[*inventory.Entity]time.Time{}
+	for _, f := range inc.Members {
+		for _, e := range f.Edges {
+			node := e.Target
+			if node.Kind != inventory.Router {
+				node = e.Observer
+			}
+			isBlamed := inc.Fault != nil && inc.Fault.Place[node] || node == e.Target && e.Class == rules.Refused
+			counts := e.Layer == rules.ControlLayer || e.Layer == rules.APILayer ||
+				isBlamed && node.Kind == inventory.Router
+			if at := onset[node]; !counts || !at.IsZero() && !e.Line.At.Before(at) {
+				continue
+			}
+			back := s.History.NextConnect(e.Observer.Name, e.Target.Name, e.Line.At)
+			if back.IsZero() || back.Sub(e.Line.At) > event.Related {
+				onset[node] = e.Line.At
+			}
+		}
+	}
+	nodes := inventory.NewSet(slices.Collect(maps.Keys(onset))...)
+	routers := nodes.OfKind(inventory.Router).Sorted()
+	slices.SortStableFunc(routers, func(a, b *inventory.Entity) int { return onset[a].Compare(onset[b]) })
+	for i, router := range routers {
+		if i == 0 || onset[router].Sub(onset[routers[i-1]]) > finding.Lag {
+			waves = append(waves, wave{onset[router], inventory.Set{}})
+		}
+		waves[len(waves)-1].nodes.Add(router)
+	}
+	for tunneler := range nodes.OfKind(inventory.Tunneler) {
+		for _, w := range waves {
+			if onset[tunneler].Sub(w.onset).Abs() <= event.Related {
+				w.nodes.Add(tunneler)
+			}
+		}
+	}
+	return waves
+}
