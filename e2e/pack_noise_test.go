@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -73,7 +74,7 @@ func TestPack_SampledHealthyLinesRaiseNoAlarm(t *testing.T) {
 	names, logs := healthyLogs(t)
 	r := rand.New(rand.NewPCG(3, 2026))
 	drawn := 0
-	for round := 0; drawn < 10_000; round++ {
+	for round := 0; drawn < testscope.Choose(3_000, 10_000); round++ {
 		name := names[r.IntN(len(names))]
 		all := logs[name]
 		some := r.Perm(len(all))[:min(len(all), 300+r.IntN(700))]

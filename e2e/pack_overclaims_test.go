@@ -170,7 +170,7 @@ func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 	skipIfShort(t)
 	linux := regexp.MustCompile(`(?m)(?:^|[;|] *)(?:sudo|systemctl|journalctl|grep|ls|ss|ip|chmod|chown|resolvectl) `)
 	clue := cLine("07:00:00", "INFO", `loading identity: c:\windows\system32\config\anna.json`)
-	for _, sig := range builtInPack(t).Signatures {
+	for _, sig := range testscope.Sample(t, builtInPack(t).Signatures, 400) {
 		if !slices.Contains([]string{"sdk-c", "edge-tunnel", "desktop-win"}, sig.Program) || len(sig.Texts) == 0 {
 			continue
 		}
