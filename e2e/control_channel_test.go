@@ -109,7 +109,7 @@ func TestControlChannel_RedialErrorIsReadAsOn16(t *testing.T) {
 		if got["1.6"] == "" || !strings.HasPrefix(got["2.1"], got["1.6"]) || strings.Count(got["2.1"], ";") != strings.Count(got["1.6"], ";") {
 			t.Errorf("%s:\n1.6: %s\n2.1: %s", reason, got["1.6"], got["2.1"])
 		}
-		checkText(t, got["2.0"], `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1$`, "")
+		checkText(t, got["2.0"], `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1( .may be temporary.)?$`, "")
 	}
 }
 
@@ -141,7 +141,7 @@ func TestControlChannel_ReconnectToAnotherControllerIsNoRecovery(t *testing.T) {
 	l.disconnect(600, "ctrl1")
 	l.disconnect(600, "ctrl2")
 	l.connect(601, "ctrl2")
-	checkText(t, l.findings(t, 3600), `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1$`, "")
+	checkText(t, l.findings(t, 3600), `^router-control-channel-closed (ongoing|unknown) [^;]*ctrl1( .may be temporary.)?$`, "")
 }
 
 // From 2.0, a router logs each dial that succeeds, but not its service.

@@ -23,6 +23,8 @@ var genericTexts = map[string]string{
 	"connection refused":       "the operating system",
 	"runtime: out of memory":   "the Go runtime, in a crash dump",
 	"unexpected fault address": "the Go runtime, at the start of a crash dump",
+	"egmentation fault":        "a shell, about its child",
+	"llegal instruction":       "a shell, about its child",
 	"ziti-controller":          "the usual service name",
 }
 

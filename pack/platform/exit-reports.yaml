@@ -8,8 +8,8 @@ signatures:
     category: process
     severity: info
     when:
-      - {level: fatal, text: fatal}
-      - {level: fatal, text: FATA}
+      - {level: [fatal], text: fatal}
+      - {level: [fatal], text: FATA}
     effect: crashed
     meaning: A process exits as soon as it has logged a line at level fatal.
     samples:
@@ -26,7 +26,7 @@ signatures:
     severity: critical
     program: common
     when:
-      - {level: panic, msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Kk]illed\b'}, hint: illed}
+      - {level: [panic], msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Kk]illed\b'}, hint: illed}
     effect: service-exited
     meaning: The shell that ran the process reported SIGKILL. All of the process's connections dropped.
     causes:
@@ -56,10 +56,10 @@ signatures:
     program: common
     symptom: true
     when:
-      - {level: panic, msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Ss]egmentation fault'}, hint: egmentation fault}
-      - {level: panic, msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Aa]bort'}, hint: bort}
-      - {level: panic, msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Bb]us error'}, hint: us error}
-      - {level: panic, msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Ii]llegal instruction'}, hint: llegal instruction}
+      - {level: [panic], msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Ss]egmentation fault'}, hint: egmentation fault}
+      - {level: [panic], msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Aa]bort'}, hint: bort}
+      - {level: [panic], msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Bb]us error'}, hint: us error}
+      - {level: [panic], msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Ii]llegal instruction'}, hint: llegal instruction}
     effect: crashed
     meaning: The shell that ran the process reported the signal. All of the process's connections dropped.
     causes:

@@ -36,7 +36,7 @@ apart-in-time:
       - 07:00 router-starts er1
       - 09:00..09:15/20s control-fails ctrl1 i/o_timeout
       - 09:15:10 control-back ctrl1
-      - 10:00..10:10/20s link-fails er2 connect:_connection_refused
+      - 10:00..10:10/20s link-fails er2 i/o_timeout
       - 12:00 router-runs
     db1: [07:00 tunneler-starts db1 er1, 08:00..12:00 backend-fails wiki connection_refused, 12:00 tunneler-runs]
   with:
@@ -45,9 +45,8 @@ apart-in-time:
     - link-dial-fails over 10:00-10:10
   without:
     - dial-server-refuses ongoing 08:00-
-    - host-server-unreachable ongoing 10:31-
-    - router-cannot-reach-controller over 09:00-09:15:10
-    - link-dial-fails over 10:00-10:10
+    - router-cannot-reach-controller over 09:00-10:10
+    - '> link-dial-fails over 10:00-10:10'
 
 # Quorum returns at 19:35, and a router still cannot reach ctrl3 at 20:00.
 apart-in-time/outlasts-cluster:
@@ -85,7 +84,7 @@ earlier-explains-later:
   logs:
     er1:
       - 07:00 router-starts er1
-      - 08:00..10:00/20s link-fails er2 connect:_connection_refused
+      - 08:00..10:00/20s link-fails er2 i/o_timeout
       - 09:00..10:00/20s control-fails ctrl1 connect:_connection_refused
   with: [link-dial-fails ongoing 08:00-, router-cannot-reach-controller ongoing 09:00-]
   without: [link-dial-fails ongoing 08:00-, '> router-cannot-reach-controller ongoing 09:00-']
