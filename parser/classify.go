@@ -247,6 +247,7 @@ func (c *classifier) classifyJSONSlow(p []byte) lineShape {
 	}
 	s := lineShape{format: formatPfxlogJSON}
 	var hasNamespace, hasEventType, hasMessage, caller, renamed bool
+	var level event.Level
 	var src string
 	gjson.Parse(unsafeString(p)).ForEach(func(k, v gjson.Result) bool {
 		switch k.Str {
@@ -256,6 +257,8 @@ func (c *classifier) classifyJSONSlow(p []byte) lineShape {
 			hasMessage, s.format = true, format.Hclog.Name
 		case "func":
 			caller = true
+		case "level", "@level", "severity", "log.level":
+			level = event.ParseLevel(v.Str)
 		case "channel":
 			s.format = formatSlogJSON
 		case "namespace":
@@ -264,12 +267,12 @@ func (c *classifier) classifyJSONSlow(p []byte) lineShape {
 			hasEventType = true
 		case "event_src_id":
 			src = v.Str
-		case "time", "_time", "timestamp", "@timestamp":
+		case "time", "_time", "timestamp", "@timestamp", "ts":
 			at, n, digits, z := c.parseTimestamp([]byte(v.Str))
 			if n > 0 && n == len(v.Str) && s.at.clock == event.ClockNone {
 				s.at = fixPfxlogZone(at, digits, z)
-			} else if n == 0 {
-				s.at = c.parseLocalizedDate(v.Str)
+			} else if n == 0 && s.at.clock == event.ClockNone {
+				s.at = c.parseTimeField([]byte(v.String()))
 			}
 		default:
 			renamed = renamed || slices.Contains(renamedMessageKeys, k.Str)
@@ -280,11 +283,18 @@ func (c *classifier) classifyJSONSlow(p []byte) lineShape {
 	case hasNamespace && !hasMessage && (hasEventType || s.at.clock != event.ClockNone):
 		s.kind, s.format, s.source = kindJSON, FormatEvents, []byte(src)
 	case hasMessage || s.at.clock != event.ClockNone && s.format == formatSlogJSON:
-		s.kind = kindJSON
-	case caller && renamed:
+		s.kind, s.unfiltered = kindJSON, level == event.LevelUnknown && !caller
+	case renamed && (caller || level >= event.LevelWarning && !hasOwnFormat(p)):
+		// Routine lines with these keys could be any program's, and must not add up to a healthy log.
 		s.kind, s.unfiltered = kindJSON, true
 	default:
 		return lineShape{}
 	}
 	return s
+}
+
+// hasOwnFormat reports whether package format parses a JSON line, as it does BrowZer's.
+func hasOwnFormat(p []byte) bool {
+	f, _ := format.Detect(unsafeString(p))
+	return f != nil
 }

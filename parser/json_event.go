@@ -160,7 +160,7 @@ func (b *eventBuilder) deriveMissingMessage() {
 		}
 	case !b.hasMessage && !b.hasLevel && ev.Cut > 0:
 		ev.Msg = ev.Text
-	case !b.hasMessage && ev.Func != "":
+	case !b.hasMessage && (ev.Func != "" || firstField(ev, renamedMessageKeys) != ""):
 		ev.Msg = firstField(ev, renamedMessageKeys)
 		if !b.hasLevel {
 			ev.Level = event.ParseLevel(firstField(ev, renamedLevelKeys))
