@@ -3,8 +3,11 @@ package cmd
 import (
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"slices"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/rules"
@@ -14,7 +17,7 @@ import (
 // be detected. It returns nil if set does not include the file, the file cannot hide findings, or the user named it in
 // extra, the values of --rules.
 func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, error) {
-	if !slices.Contains(set.Files, analysis.LocalRulesFile) || slices.Contains(extra, analysis.LocalRulesFile) {
+	if !slices.Contains(set.Files, analysis.LocalRulesFile) || includesFile(extra, analysis.LocalRulesFile) {
 		return nil, nil
 	}
 	without, err := e.loadRulesOptionalLocal(extra, false)
@@ -66,5 +69,35 @@ func (e *env) warnHiddenFindings(r *diagnosis.Result, warned map[string]bool) {
 		} else {
 			e.warn(fmt.Sprintf("./%s downgrades %s to %s; use --no-ignore to restore it", f.File, finding, f.ShownAs))
 		}
+	}
+}
+
+// includesFile reports whether one of paths leads to file, however it is spelled.
+func includesFile(paths []string, file string) bool {
+	want, err := os.Stat(file)
+	return err == nil && slices.ContainsFunc(paths, func(path string) bool {
+		info, err := os.Stat(path)
+		return err == nil && os.SameFile(info, want)
+	})
+}
+
+// ruleSection tells zlog's rules from those of other tools, such as Prometheus.
+var ruleSection = textutil.LazyRegexp(`(?m)^(?:signatures|diagnoses|disable):`)
+
+// warnUnloadedRules says how to load ./rules.yaml, unless it is built in or loaded. extra holds the values of --rules.
+func (e *env) warnUnloadedRules(extra []string) {
+	const name = "rules.yaml"
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return
+	}
+	if loaded, err := findRuleFiles(extra, true); err != nil || includesFile(loaded, name) {
+		return
+	}
+	local, err := readRuleFiles([]string{name})
+	if err != nil || !ruleSection().MatchString(local[0].Text) {
+		return
+	}
+	if embedded, err := fs.ReadFile(e.pack, name); err == nil && string(embedded) != local[0].Text {
+		e.warn("./rules.yaml was not loaded; add --rules rules.yaml to use it")
 	}
 }

@@ -54,7 +54,10 @@ func (e *env) loadPackAndGivenRules(paths []string) (*rules.Set, []string, error
 		return nil, nil, err
 	}
 	set, err := builtin.Load(e.pack, own)
-	return set, names, err
+	if err != nil {
+		return nil, nil, err
+	}
+	return set, set.Files[len(set.Files)-len(own):], nil
 }
 
 // printTable prints rows in aligned columns. On a terminal, long lines are clipped.

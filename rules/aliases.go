@@ -68,6 +68,7 @@ func (s *Set) resolveAliases() {
 	}
 	for _, dg := range s.diagByID {
 		now(&dg.Evidence)
+		now(&dg.Symptoms)
 		steps(dg.ResolvedBy)
 		for i := range dg.When {
 			steps(dg.When[i].Steps)

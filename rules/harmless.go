@@ -79,13 +79,15 @@ func (sig *Signature) harmlessIndexes(e *event.Event) string {
 }
 
 // IsFinding reports whether a match is reported on its own. Unless the rule says otherwise, that requires at least
-// warning severity, and either texts, frames, or a built-in signature without a harmless-note.
+// warning severity, and either texts, frames or the absence of a harmless-note. In the last case a user's signature
+// must be an error that no diagnosis uses, because existing files rely on the others being only counted.
 func (sig *Signature) IsFinding() bool {
 	if sig.Finding != "" {
 		return sig.Finding == True
 	}
+	standsAlone := sig.builtin || !sig.isUserPremise && sig.Severity.Rank() >= diagnosis.Error.Rank()
 	return sig.Severity.Rank() >= diagnosis.Warning.Rank() &&
-		(len(sig.Texts)+len(sig.Frames) > 0 || sig.HarmlessNote == "" && sig.builtin)
+		(len(sig.Texts)+len(sig.Frames) > 0 || sig.HarmlessNote == "" && standsAlone)
 }
 
 // CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.

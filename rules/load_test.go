@@ -195,7 +195,8 @@ func TestLoad_WarnsAboutUnfinishedDraft(t *testing.T) {
 	const rule = `signatures: [{id: site-one, title: %s, category: site, severity: error, when: [{msg: some text}], steps: [{do: Look.}]%s}]`
 	for text, want := range map[string]string{
 		fmt.Sprintf(rule, "TODO what it says", ", finding: true"): "a.yaml:1:36: rule \"site-one\": replace the placeholder \"TODO what it says\"",
-		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": only \"zlog explain\" shows these steps; add \"finding: true\" to report matches, or \"finding: false\"",
+		fmt.Sprintf(rule, "One", ""):                              "",
+		fmt.Sprintf(rule, "One", ", harmless-note: Fine."):        "a.yaml:1:14: rule \"site-one\": only \"zlog explain\" shows these steps; add \"finding: true\" to report matches, or \"finding: false\"",
 		fmt.Sprintf(rule, "One", ", finding: false"):              "",
 	} {
 		if got := loadWithBase(t, text).Warnings.Error(); got != want {
