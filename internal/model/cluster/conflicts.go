@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"strconv"
+	"strings"
 	"time"
 
 	"zlog/internal/data/event"
@@ -57,10 +58,11 @@ func (raft *Raft) addHistoryConflictFacts() {
 // entryLine returns a match that stands for the line in which n applied an entry.
 func (raft *Raft) entryLine(n *nodes.Node, st *intake.Stream, a intake.Entry) *event.Match {
 	at := a.At().Add(-n.Offset)
+	command := strings.ReplaceAll(raft.commandNames[a.Kind], "[", "[…") // the package of its type argument was dropped
 	return &event.Match{
 		Signature: "applied-entry", Node: n.Name, Source: st.Key.Source, Stream: st.Key.Stream, Line: a.Line,
 		Time: a.At(), At: at, Last: a.At(), LastAt: at, Count: 1,
-		Text: "index " + strconv.Itoa(int(a.Index)) + ": " + raft.commandNames[a.Kind],
+		Text: command + " (index=" + strconv.Itoa(int(a.Index)) + ")",
 	}
 }
 

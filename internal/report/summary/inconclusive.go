@@ -3,6 +3,7 @@ package summary
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -16,20 +17,23 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	a.Status = StatusInconclusive
 	if head, why := inputProblem(r); head != "" {
 		a.Headline, a.Explanation = head, why
+		if r.Reason == diagnosis.NoRecords || r.Reason == diagnosis.PoorlyParsed {
+			a.Unrecognized = r.Unrecognized
+		}
 		return
 	}
 	a.Subtitle = a.describeAnalyzedInput(r)
 	switch {
 	case len(r.Inconclusive) > 0:
 		about := ForFinding(r, &r.Inconclusive[0])
-		a.Headline, a.Subtitle = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
+		a.Headline, a.Subtitle = about.Headline,
+			join(" · ", strings.ToLower(excerptHeadline(r)), describeNodes(r), a.Clock.logSpan(r))
 		if about.Finding.Unmatched {
-			a.Headline, a.Subtitle = about.Headline,
-				join(" · ", "unrecognized error", nodesUnlessIn(about.Headline, about.Finding),
-					a.Clock.When(about.Finding))
+			a.Subtitle = join(" · ", "unrecognized error", nodesUnlessIn(about.Headline, about.Finding),
+				a.Clock.When(about.Finding))
 		}
 		if about.Finding.Interpreted {
-			a.Headline, a.Subtitle = about.Headline, "too few lines to confirm or rule out a problem"
+			a.Subtitle = "too few lines to confirm or rule out a problem"
 		}
 		a.Finding, a.Explanation, a.Evidence = about.Finding, about.Explanation, about.Evidence
 		a.Steps = about.Steps
@@ -58,9 +62,20 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	}
 }
 
-// notOpenZiti explains a headline that says how little of the input was parsed.
-const notOpenZiti = "The input does not look like an OpenZiti log. On a systemd host, export one with " +
+const unknownText = "No rule explains this text. Add the log of the controller, router or tunneler from the same time."
+
+const unknownFormat = "The input is not in a log format that zlog knows. On a systemd host, export a log with " +
 	"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
+
+// explainUnparsed explains a headline that says how little of the input was parsed. A short input may well be the
+// output of one of OpenZiti's commands or SDKs.
+func explainUnparsed(lines int) string {
+	const maxPastedLines = 60
+	if lines <= maxPastedLines {
+		return unknownText
+	}
+	return unknownFormat
+}
 
 // inputProblem returns a headline and an explanation if the input could not be read or parsed.
 func inputProblem(r *diagnosis.Result) (head, why string) {
@@ -96,10 +111,10 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, isGoroutineDump):
 		return "The goroutine dump shows no known bug and no pile-up", "Add the log of the same process."
 	case reason == diagnosis.NoRecords:
-		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
+		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), explainUnparsed(lines)
 	case reason == diagnosis.PoorlyParsed && records*2 < lines:
 		return fmt.Sprintf("Only %d of %s could be parsed", records, textutil.Count(lines, "line", "lines")),
-			notOpenZiti
+			explainUnparsed(lines)
 	}
 	return "", ""
 }

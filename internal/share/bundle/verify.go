@@ -167,7 +167,7 @@ func trimClipMark(s string) string { return strings.TrimRight(strings.TrimSuffix
 
 // matches reports whether record is the one that c quotes.
 func (c *citation) matches(record string) bool {
-	if c.Signature == "applied-entry" { // a summary, such as "index 11: UpdateEntityCommand[Controller]"
+	if c.Signature == "applied-entry" { // a summary, such as "UpdateEntityCommand[…Controller] (index=11)"
 		separator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '_' }
 		for word := range strings.FieldsFuncSeq(c.Text, separator) {
 			if !strings.Contains(record, word) {
