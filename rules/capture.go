@@ -6,14 +6,15 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/event"
 )
 
 // An Extractor is one source for the value of a capture.
 type Extractor struct {
 	Field string
-	re    *expr  // its first group is the value; nil for the whole field
-	Text  string // a constant value, used if the field matches re or re is nil
+	re    *fastre.Expr // its first group is the value; nil for the whole field
+	Text  string       // a constant value, used if the field matches re or re is nil
 
 	pos position // of Text; zero in the compiled pack
 }
@@ -23,7 +24,7 @@ func (e *Extractor) Pattern() string {
 	if e.re == nil {
 		return ""
 	}
-	return e.re.text
+	return e.re.String()
 }
 
 // readNode implements nodeReader. The node maps capture names to extractors, or lists field names.
@@ -106,16 +107,16 @@ func readExtractor(d *decoder, n *yaml.Node) (Extractor, bool) {
 		same, known := d.extracts[spec.Regex] // many rules use the same patterns
 		if !known {
 			var err error
-			if same, err = newExpr(spec.Regex); err != nil {
+			if same, err = fastre.Parse(spec.Regex); err != nil {
 				d.fail(n, "capture: %v", err)
 				return e, false
 			}
 			if d.extracts == nil {
-				d.extracts = map[string]*expr{}
+				d.extracts = map[string]*fastre.Expr{}
 			}
 			d.extracts[spec.Regex] = same
 		}
-		if e.re = same; spec.Text == "" && same.groupCount() != 1 {
+		if e.re = same; spec.Text == "" && same.GroupCount() != 1 {
 			d.fail(n, "capture: regex needs exactly one group, as in 'peer (\\S+)'; write other groups as (?:…)")
 			return e, false
 		}
@@ -140,12 +141,12 @@ func (c *Capture) extract(e *event.Event) string {
 		}
 		switch {
 		case x.Text != "":
-			if x.re.matches(v) {
+			if x.re.Matches(v) {
 				return x.Text
 			}
 			continue
 		case x.re != nil:
-			v = x.re.firstGroup(v)
+			v = x.re.FirstGroup(v)
 		}
 		if v != "" {
 			return v

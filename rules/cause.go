@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/base/textutil"
 )
 
@@ -135,7 +136,7 @@ func (l *LineContext) judgeShared(id, host string) Truth {
 func (l *LineContext) passedStage(stage string) bool {
 	from := slices.Index(stages, stage)
 	return from >= 0 && slices.ContainsFunc(l.set.clues.Stages, func(t Term) bool {
-		return slices.Contains(stages[from:], t.Name) && cachedExpr(t.Value).matches(l.Text)
+		return slices.Contains(stages[from:], t.Name) && fastre.Cached(t.Value).Matches(l.Text)
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -86,7 +87,7 @@ func (c *checker) unmarkedRisk(p position, id string, step *RemediationStep) str
 		return "removes or resets a member"
 	}
 	for _, risk := range c.set.clues.Risks {
-		if cachedExpr(risk.Value).matches(step.Do + "\n" + step.Command + "\n" + step.Recipe) {
+		if fastre.Cached(risk.Value).Matches(step.Do + "\n" + step.Command + "\n" + step.Recipe) {
 			return strings.ReplaceAll(risk.Name, "-", " ")
 		}
 	}

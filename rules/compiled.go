@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"strings"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/base/textutil"
 )
 
@@ -233,7 +234,7 @@ func (f *FieldCondition) unpack(u *unpacker) {
 	}
 	switch f.Op {
 	case OpRegex:
-		f.re = &expr{text: f.Text}
+		f.re = fastre.Lazy(f.Text)
 	case OpNot:
 		f.Not = new(FieldCondition)
 		f.Not.unpack(u)
@@ -248,7 +249,7 @@ func (cs *Captures) pack(p *packer) {
 		for _, x := range c.From {
 			pattern := ""
 			if x.re != nil {
-				pattern = x.re.text
+				pattern = x.re.String()
 			}
 			p.writeStrings(x.Field, pattern, x.Text)
 		}
@@ -264,7 +265,7 @@ func (cs *Captures) unpack(u *unpacker) {
 			x := &c.From[j]
 			x.Field = u.readString()
 			if pattern := u.readString(); pattern != "" {
-				x.re = &expr{text: pattern}
+				x.re = fastre.Lazy(pattern)
 			}
 			x.Text = u.readString()
 		}

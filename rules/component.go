@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -26,7 +27,7 @@ func (s *Set) ComponentNoun(kind diagnosis.Kind, program, text string) string {
 // ProgramIn returns the program that a stack trace or a message names, or "" if there is none.
 func (s *Set) ProgramIn(text string) string {
 	for _, clue := range s.clues.Programs {
-		if cachedExpr(clue.Pattern).matches(text) {
+		if fastre.Cached(clue.Pattern).Matches(text) {
 			return clue.Program
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/event"
 )
 
@@ -25,7 +26,7 @@ type FieldCondition struct {
 	Op    Op
 	Text  string
 	Texts []string
-	re    *expr
+	re    *fastre.Expr
 	Not   *FieldCondition
 
 	levels uint16 // bit set of the accepted levels; 0 unless Field is "level"
@@ -151,7 +152,7 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 			d.fail(val, "field %q: regex is longer than %d bytes", field, maxPatternLen)
 			return nil
 		}
-		re, err := newExpr(val.Value)
+		re, err := fastre.Parse(val.Value)
 		if err != nil {
 			d.fail(val, "field %q: %v", field, err)
 			return nil
@@ -220,7 +221,7 @@ func (f *FieldCondition) holdsFor(e *event.Event, v string, has bool) bool {
 	case OpSuffix:
 		return strings.HasSuffix(v, f.Text)
 	case OpRegex:
-		return f.re.matches(v)
+		return f.re.Matches(v)
 	case OpIn:
 		return slices.Contains(f.Texts, v)
 	}

@@ -150,7 +150,7 @@ func (c Capture) String() string {
 		case x.Text != "":
 			all[i] = strconv.Quote(x.Text)
 		case x.re != nil:
-			all[i] = x.Field + " matching /" + x.re.text + "/"
+			all[i] = x.Field + " matching /" + x.re.String() + "/"
 		default:
 			all[i] = x.Field
 		}

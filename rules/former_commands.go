@@ -3,6 +3,8 @@ package rules
 import (
 	"regexp"
 	"strings"
+
+	"zlog/internal/base/fastre"
 )
 
 // Users' rule files may have been written without actions. Their commands still adapt to the installation.
@@ -18,7 +20,7 @@ type Rewrite struct {
 // rewritten returns the result of the first rewrite that matches a simple command, or nil.
 func (i DetectedInstallation) rewritten(command, version string) *ActionForm {
 	for _, r := range i.typ.Rewrites {
-		re := cachedExpr(anchorPattern(r.Match)).compiled()
+		re := fastre.Cached(anchorPattern(r.Match)).Regexp()
 		at := re.FindStringSubmatchIndex(command)
 		if at != nil && (!r.Clustered || i.Clustered) && fitsKnownVersion(r.Versions, version) {
 			replacement := string(re.ExpandString(nil, r.Replace, command, at))
@@ -53,7 +55,7 @@ func (s *Set) spelledOutCall(command string) *actionCall {
 			}
 			pattern = strings.ReplaceAll(pattern, `\{`+name+`\}`, word)
 		}
-		re := cachedExpr(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).compiled()
+		re := fastre.Cached(anchorPattern(optionalWords.Replace(pattern) + `( > \S+)?`)).Regexp()
 		m := re.FindStringSubmatch(command)
 		if len(m) > len(a.Args) {
 			return &actionCall{name: a.Name, action: a, args: m[1 : 1+len(a.Args)], redirect: m[len(m)-1]}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -19,7 +20,7 @@ func (s *Set) SeparateHostVariables(steps []diagnosis.Step) {
 
 // separateVariable appends _B to a variable in the steps of the second host that uses it, _C for the third, and so on.
 func separateVariable(steps []diagnosis.Step, variable string) {
-	use := cachedExpr(`\$\{` + variable + `\b`).compiled()
+	use := fastre.Cached(`\$\{` + variable + `\b`).Regexp()
 	var hosts []string
 	for i := range steps {
 		st := &steps[i]

@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/base/multimatch"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -220,7 +221,7 @@ func (s *Set) CircuitIn(text string) string {
 }
 
 func (m *Mention) appendReference(refs []Reference, text string) []Reference {
-	get := cachedExpr(m.Pattern).namedGroups(text)
+	get := fastre.Cached(m.Pattern).NamedGroups(text)
 	if get == nil {
 		return refs
 	}

@@ -3,6 +3,7 @@ package rules
 import (
 	"slices"
 
+	"zlog/internal/base/fastre"
 	"zlog/internal/data/event"
 )
 
@@ -16,7 +17,7 @@ func (s *Set) IsRoutine(e *event.Event, matches []*event.Match) bool {
 	isTracked := func(m *event.Match) bool { return m.Effect != "" || s.IsSuccess(m.Signature) }
 	text := e.Func + " " + e.Msg
 	return slices.ContainsFunc(matches, isTracked) ||
-		slices.ContainsFunc(s.clues.Routine, func(t Term) bool { return cachedExpr(t.Value).matches(text) })
+		slices.ContainsFunc(s.clues.Routine, func(t Term) bool { return fastre.Cached(t.Value).Matches(text) })
 }
 
 // Producers returns the signatures whose lines can be the cause of later failures.

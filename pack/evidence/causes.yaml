@@ -1,4 +1,4 @@
-# The causes that the output of the ziti CLI confirms or refutes; decide/link/settle.go has the test for each. A confirmed
+# The causes that the output of the ziti CLI confirms or refutes; decide/settle has the test for each. A confirmed
 # cause replaces the text of its finding, unless it has no headline. The claim is quoted if the cause is ruled out.
 #
 # {names} are the identities at fault, {name} the first of them, and {roles} all of them as a policy's roles. {access} is

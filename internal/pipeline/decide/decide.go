@@ -22,6 +22,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/internal/pipeline/decide/link"
+	"zlog/internal/pipeline/decide/settle"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -65,7 +66,7 @@ func Run(in Input, r *diagnosis.Result) {
 	}
 
 	linked := linkBySubject(in.Clusters, judged, judge.Checks(checks))
-	found := link.Settle(linked.Found, report.State)
+	found := settle.Run(linked.Found, report.State)
 	for i, s := range in.Clusters {
 		brief[i] = append(brief[i], linked.Brief[s]...)
 		ledger.NoteBrief(brief[i])

@@ -1,4 +1,5 @@
-package link
+// Package settle runs after link. It confirms or refutes open causes by the output of the ziti CLI.
+package settle
 
 import (
 	"slices"
@@ -13,9 +14,9 @@ import (
 	"zlog/rules"
 )
 
-// Settle decides the open causes of each current incident by the output of the ziti CLI. It returns the findings
+// Run decides the open causes of each current incident by the output of the ziti CLI. It returns the findings
 // without the failed checks that only repeat such a cause.
-func Settle(found []*finding.Linked, state *evidence.State) []*finding.Linked {
+func Run(found []*finding.Linked, state *evidence.State) []*finding.Linked {
 	if state == nil || state.IsEmpty() {
 		return found
 	}

@@ -1,4 +1,4 @@
-package rules
+package fastre
 
 import (
 	"regexp/syntax"

@@ -1,4 +1,4 @@
-package rules
+package fastre
 
 import (
 	"math/rand/v2"
@@ -16,7 +16,7 @@ var simplePatterns = []string{
 }
 
 // checkAgreement fails if x decides text differently from package regexp.
-func checkAgreement(t *testing.T, x *expr, text string) {
+func checkAgreement(t *testing.T, x *Expr, text string) {
 	t.Helper()
 	var groups groupOffsets
 	found, decided := x.simple.find(text, &groups)
@@ -42,11 +42,11 @@ func FuzzSimplePattern_AgreesWithRegexp(f *testing.F) {
 		fuzzseed.Add(f, simplePatterns[i%len(simplePatterns)], text)
 	}
 	f.Fuzz(func(t *testing.T, pattern, text string) {
-		if x, err := newExpr(pattern); err == nil {
+		if x, err := Parse(pattern); err == nil {
 			checkAgreement(t, x, text)
 		}
 		for _, p := range simplePatterns {
-			x := cachedExpr(p)
+			x := Cached(p)
 			if x.ensureParsed(); x.simple == nil {
 				t.Fatalf("%q is not simple", p)
 			}
@@ -61,14 +61,14 @@ func TestSimplePattern_LeavesHardTextsToRegexp(t *testing.T) {
 		{`client\[(.*?)\]`, "client[zoë]"},
 		{`((?:ab)+)`, "abab"},
 	} {
-		x, err := newExpr(c.pattern)
+		x, err := Parse(c.pattern)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if _, decided := x.simple.find(c.text, new(groupOffsets)); decided {
 			t.Errorf("%s: decided without regexp", c.pattern)
 		}
-		if got, want := x.firstGroup(c.text), regexp.MustCompile(c.pattern).FindStringSubmatch(c.text)[1]; got != want {
+		if got, want := x.FirstGroup(c.text), regexp.MustCompile(c.pattern).FindStringSubmatch(c.text)[1]; got != want {
 			t.Errorf("%s: got %q, want %q", c.pattern, got, want)
 		}
 	}
@@ -85,7 +85,7 @@ func TestSimplePattern_AgreesWithRegexpOnRandomPatterns(t *testing.T) {
 	}
 	steps := []string{"a", "b]", ".*?", ".+?", "[ab]*", "[^]]+", "a{1,2}?", ".{2,3}", `\b`, "$", "(?:a|b )", `\w+?`}
 	for range 2000 {
-		x, err := newExpr(pick(2, steps...) + "(" + pick(2, steps...) + ")" + pick(2, steps...))
+		x, err := Parse(pick(2, steps...) + "(" + pick(2, steps...) + ")" + pick(2, steps...))
 		if err != nil {
 			t.Fatal(err)
 		}

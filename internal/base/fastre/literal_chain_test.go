@@ -1,4 +1,4 @@
-package rules
+package fastre
 
 import (
 	"regexp"
@@ -24,12 +24,12 @@ var notChains = []string{`^a.*b`, `a.*b$`, `a.+b`, `a(b|c)`, `(?i)a.*b`, `(?s)a.
 
 func TestNewExpr_UsesChainForSimplePatterns(t *testing.T) {
 	for _, p := range chainPatterns {
-		if x, err := newExpr(p); err != nil || x.chain == nil {
+		if x, err := Parse(p); err != nil || x.chain == nil {
 			t.Errorf("%s: got no chain (error %v)", p, err)
 		}
 	}
 	for _, p := range notChains {
-		if x, err := newExpr(p); err != nil || x.chain != nil {
+		if x, err := Parse(p); err != nil || x.chain != nil {
 			t.Errorf("%s: got a chain or an error (%v), want neither", p, err)
 		}
 	}
@@ -37,7 +37,7 @@ func TestNewExpr_UsesChainForSimplePatterns(t *testing.T) {
 
 func TestExpr_RequiredLiteralsRejectText(t *testing.T) {
 	for _, p := range prefilteredPatterns {
-		if x, err := newExpr(p); err != nil || x.chain != nil || x.mayMatch("dial a: connection refused") {
+		if x, err := Parse(p); err != nil || x.chain != nil || x.mayMatch("dial a: connection refused") {
 			t.Errorf("%s: %+v %v", p, x, err)
 		}
 	}
@@ -54,7 +54,7 @@ func FuzzExpr_AgreesWithRegexp(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, pattern, text string) {
 		for _, p := range slices.Concat([]string{pattern}, chainPatterns, prefilteredPatterns) {
-			x, err := newExpr(p)
+			x, err := Parse(p)
 			if _, e := regexp.Compile(p); (e == nil) != (err == nil) {
 				t.Fatalf("%q: %v, regexp says %v", p, err, e)
 			}
@@ -67,7 +67,7 @@ func FuzzExpr_AgreesWithRegexp(f *testing.F) {
 			if x.chain == nil {
 				continue
 			}
-			if got, want := x.matches(text), x.re().MatchString(text); got != want {
+			if got, want := x.Matches(text), x.re().MatchString(text); got != want {
 				t.Fatalf("%q in %q: %v, regexp says %v", p, text, got, want)
 			}
 		}

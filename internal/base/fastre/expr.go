@@ -1,4 +1,5 @@
-package rules
+// Package fastre matches regular expressions like package regexp, with shortcuts for the simple ones in rules.
+package fastre
 
 import (
 	"regexp"
@@ -9,9 +10,9 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// An expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain or a
+// An Expr is a regular expression in a rule, in Go's syntax. Most are simple enough for a literalChain or a
 // simplePattern, which are faster. The others are compiled on first use.
-type expr struct {
+type Expr struct {
 	text     string
 	once     sync.Once // guards the fields below
 	groups   []string  // their names, by number
@@ -21,26 +22,32 @@ type expr struct {
 	required []*literalChain // every match contains one of these
 }
 
-// newExpr parses a pattern.
-func newExpr(text string) (x *expr, err error) {
-	x = &expr{text: text}
+// Parse parses a pattern.
+func Parse(text string) (x *Expr, err error) {
+	x = &Expr{text: text}
 	x.once.Do(func() { err = x.parse() })
 	return x, err
 }
 
-// exprCache holds the patterns of cachedExpr by their text.
+// Lazy returns the Expr for a pattern that is known to be valid. The pattern is parsed on first use.
+func Lazy(text string) *Expr { return &Expr{text: text} }
+
+// String returns the pattern.
+func (e *Expr) String() string { return e.text }
+
+// exprCache holds the patterns of Cached by their text.
 var exprCache sync.Map
 
-// cachedExpr returns the shared expr for a pattern that is known to be valid.
-func cachedExpr(text string) *expr {
+// Cached returns the shared Expr for a pattern that is known to be valid.
+func Cached(text string) *Expr {
 	x, ok := exprCache.Load(text)
 	if !ok {
-		x, _ = exprCache.LoadOrStore(text, &expr{text: text})
+		x, _ = exprCache.LoadOrStore(text, &Expr{text: text})
 	}
-	return x.(*expr)
+	return x.(*Expr)
 }
 
-func (e *expr) parse() error {
+func (e *Expr) parse() error {
 	tree, err := syntax.Parse(e.text, syntax.Perl)
 	if err != nil {
 		return err
@@ -51,7 +58,7 @@ func (e *expr) parse() error {
 }
 
 // ensureParsed parses the pattern on first use. Patterns in the compiled pack are known to be valid.
-func (e *expr) ensureParsed() { e.once.Do(func() { _ = e.parse() }) }
+func (e *Expr) ensureParsed() { e.once.Do(func() { _ = e.parse() }) }
 
 // concatParts returns the operands of a concatenation, or else re itself.
 func concatParts(re *syntax.Regexp) []*syntax.Regexp {
@@ -61,20 +68,20 @@ func concatParts(re *syntax.Regexp) []*syntax.Regexp {
 	return []*syntax.Regexp{re}
 }
 
-// compiled returns the pattern for package regexp.
-func (e *expr) compiled() *regexp.Regexp {
+// Regexp returns the pattern for package regexp.
+func (e *Expr) Regexp() *regexp.Regexp {
 	e.ensureParsed()
 	return e.re()
 }
 
-// groupCount returns the number of capturing groups.
-func (e *expr) groupCount() int {
+// GroupCount returns the number of capturing groups.
+func (e *Expr) GroupCount() int {
 	e.ensureParsed()
 	return len(e.groups) - 1
 }
 
-// matches reports whether text contains a match.
-func (e *expr) matches(text string) bool {
+// Matches reports whether text contains a match.
+func (e *Expr) Matches(text string) bool {
 	e.ensureParsed()
 	if e.chain != nil {
 		return e.chain.matches(text)
@@ -90,7 +97,7 @@ func (e *expr) matches(text string) bool {
 
 // mayMatch reports whether text contains the literals that a match requires. It rejects most texts in a tenth of the
 // time that package regexp takes.
-func (e *expr) mayMatch(text string) bool {
+func (e *Expr) mayMatch(text string) bool {
 	for _, c := range e.required {
 		if c.matchesLine(text) {
 			return true
@@ -99,8 +106,8 @@ func (e *expr) mayMatch(text string) bool {
 	return len(e.required) == 0
 }
 
-// firstGroup returns the first group of the first match, or "" if there is no match.
-func (e *expr) firstGroup(text string) string {
+// FirstGroup returns the first group of the first match, or "" if there is no match.
+func (e *Expr) FirstGroup(text string) string {
 	e.ensureParsed()
 	if (e.simple == nil || e.simple.prefix.text == "") && !e.mayMatch(text) {
 		return ""
@@ -115,8 +122,8 @@ func (e *expr) firstGroup(text string) string {
 	return ""
 }
 
-// namedGroups returns a function that looks up the groups of the first match by name, or nil if there is no match.
-func (e *expr) namedGroups(text string) func(name string) string {
+// NamedGroups returns a function that looks up the groups of the first match by name, or nil if there is no match.
+func (e *Expr) NamedGroups(text string) func(name string) string {
 	e.ensureParsed()
 	var groups groupOffsets
 	found, decided := e.simple.find(text, &groups)
