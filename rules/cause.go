@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/fastre"
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 )
 
@@ -34,16 +35,6 @@ func (c Cause) String() string {
 	}
 	return c.Cause + ": " + c.Check
 }
-
-// Truth is what the logs show about a cause.
-type Truth int
-
-// The truths, in ascending order.
-const (
-	Refuted Truth = iota - 1
-	Open
-	Confirmed
-)
 
 // A SharedCause is a cause that any rule can refer to, and that more than the rule's own line decides.
 type SharedCause string
@@ -122,9 +113,9 @@ func bindCauses(causes *Lazy[[]Cause], steps *Lazy[[]RemediationStep]) {
 }
 
 // judgeShared returns what the logs show about a shared cause. host is where a step for it is run, or "".
-func (l *LineContext) judgeShared(id, host string) Truth {
+func (l *LineContext) judgeShared(id, host string) logic.Truth {
 	if stage, isStage := strings.CutSuffix(id, stageSuffix); isStage && l.passedStage(stage) {
-		return Refuted
+		return logic.No
 	}
 	if truth, isSettled := l.settled[id]; isSettled || l.Shows == nil {
 		return truth
@@ -141,51 +132,51 @@ func (l *LineContext) passedStage(stage string) bool {
 }
 
 // judgeCause returns what the logs show about c, and the part of its condition that a reader must check.
-func (l *LineContext) judgeCause(c *Cause) (Truth, Guard) {
+func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
 	a := l.checkApplicability(c.If)
-	state := Open
+	state := logic.Unknown
 	if c.If != nil {
 		state, _ = l.judgeAll(c.If.State, &RemediationStep{})
 	}
 	switch {
-	case a.ruledOut || state == Refuted:
-		return Refuted, a.open
-	case a.open.clause() == "" && (a.confirmed || state == Confirmed || l.containsAny(c.ConfirmedBy)):
-		return Confirmed, a.open
+	case a.ruledOut || state == logic.No:
+		return logic.No, a.open
+	case a.open.clause() == "" && (a.confirmed || state == logic.Yes || l.containsAny(c.ConfirmedBy)):
+		return logic.Yes, a.open
 	}
 	return l.settled[c.ID], a.open
 }
 
 // judgeAll evaluates entries of `for` or `state` for a step. One that is refuted refutes all. Otherwise one that is
 // confirmed confirms them, unless it is negated: that another cause is refuted proves nothing.
-func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth Truth, open Guard) {
+func (l *LineContext) judgeAll(entries []string, st *RemediationStep) (truth logic.Truth, open Guard) {
 	for _, entry := range entries {
 		ids, negated := parseCauses(entry)
-		best, unknown := Refuted, Guard{}
+		best, unknown := logic.No, Guard{}
 		for _, id := range ids {
 			one, rest := l.judgeFor(id, st)
-			if best = max(best, one); one == Open {
+			if best = max(best, one); one == logic.Unknown {
 				unknown.addTests(rest)
 			}
 		}
 		if negated {
-			best, unknown = min(-best, Open), Guard{NotText: unknown.Text}
+			best, unknown = min(-best, logic.Unknown), Guard{NotText: unknown.Text}
 		}
-		if best == Refuted {
-			return Refuted, open
-		} else if best == Open {
+		if best == logic.No {
+			return logic.No, open
+		} else if best == logic.Unknown {
 			open.addTests(unknown)
 		}
 		truth = max(truth, best)
 	}
 	if open.clause() != "" {
-		return Open, open
+		return logic.Unknown, open
 	}
 	return truth, open
 }
 
 // judgeFor evaluates one of the causes of a step.
-func (l *LineContext) judgeFor(id string, st *RemediationStep) (Truth, Guard) {
+func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Guard) {
 	if c := st.cause(id); c != nil {
 		return l.judgeCause(c)
 	}
@@ -208,8 +199,8 @@ func (g *Guard) addTests(more Guard) {
 }
 
 // settle decides a cause whose own condition leaves it open.
-func (l *LineContext) settle(id string, truth Truth) {
-	settled := map[string]Truth{id: truth}
+func (l *LineContext) settle(id string, truth logic.Truth) {
+	settled := map[string]logic.Truth{id: truth}
 	maps.Copy(settled, l.settled) // copies of l share the map
 	l.settled = settled
 }
@@ -222,13 +213,13 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 	alone.Shows = nil
 	for _, c := range list {
 		truth, open := l.judgeCause(&c)
-		if truth == Refuted {
+		if truth == logic.No {
 			byLine, _ := alone.judgeCause(&c)
-			hasRefuted = hasRefuted || byLine != Refuted
+			hasRefuted = hasRefuted || byLine != logic.No
 			continue
 		}
 		hasOpen = hasOpen || open.clause() != ""
-		c.Cause, c.Confirmed, c.ConfirmedBy = open.prefixWithConditions(c.Cause), truth == Confirmed, nil
+		c.Cause, c.Confirmed, c.ConfirmedBy = open.prefixWithConditions(c.Cause), truth == logic.Yes, nil
 		c.If = &Guard{State: copyOf(c.If).State}
 		if !l.canRunCommandsIn(c.Check) {
 			c.Check = ""
@@ -244,7 +235,7 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 	}
 	if hasRefuted && !hasOpen && len(confirmed) == 0 && len(possible) == 1 {
 		if possible[0].Confirmed = true; possible[0].ID != "" {
-			l.settle(possible[0].ID, Confirmed)
+			l.settle(possible[0].ID, logic.Yes)
 		}
 		return possible, nil
 	}

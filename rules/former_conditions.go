@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
@@ -81,7 +82,7 @@ func (l *LineContext) keepsPlace(st *RemediationStep, kind stepList) bool {
 		return st.Translated
 	}
 	truth, _ := l.judgeCause(own)
-	return truth != Confirmed
+	return truth != logic.Yes
 }
 
 func formerStates(stage, assumes string) (states []string) {

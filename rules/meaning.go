@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -131,9 +132,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		steps, _ := at.selectSteps(at.offered(r.Steps.Get()), lineAdvice)
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
 		namesCause = len(confirmed) > 0 || r.Class != "" && r.Class != Refused && r.Class != Silence
-		at.settle(string(ErrorUnknown), Refuted)
+		at.settle(string(ErrorUnknown), logic.No)
 		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.isFor(PeerErrorUnknown) }) {
-			at.settle(string(PeerErrorUnknown), Refuted) // asking once is enough
+			at.settle(string(PeerErrorUnknown), logic.No) // asking once is enough
 		}
 	}
 	if sig == nil {
@@ -148,7 +149,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	confirmed, possible := at.causesOf(sig)
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
 		m.Summary = ""
-		at.settle(string(ErrorUnknown), Refuted)
+		at.settle(string(ErrorUnknown), logic.No)
 	}
 	meaning := sig.Meaning.Get()
 	if at.Resolved {

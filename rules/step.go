@@ -6,6 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -112,7 +113,7 @@ func (l *LineContext) isAnswered(st *RemediationStep) bool {
 		return st.cause(ids[0]) != nil
 	})
 	truth, _ := l.judgeAll(shared, st)
-	return st.Purpose == diagnosis.ToCheck && truth == Confirmed
+	return st.Purpose == diagnosis.ToCheck && truth == logic.Yes
 }
 
 // withOpenTests returns a step whose condition also has the tests that its causes leave to the reader.
@@ -131,8 +132,8 @@ func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps 
 		form := l.checkApplicability(st.If)
 		truth, tests := l.judgeAll(st.For, &st)
 		isDecided := st.Risky && lastCheck >= 0 && lastCheck == decidingCheck(list, i)
-		isUnproven := st.Risky && truth != Confirmed && !st.isFor(AnyCause) && !isDecided && !l.partial
-		if form.ruledOut || truth == Refuted || isUnproven || l.isAnswered(&st) {
+		isUnproven := st.Risky && truth != logic.Yes && !st.isFor(AnyCause) && !isDecided && !l.partial
+		if form.ruledOut || truth == logic.No || isUnproven || l.isAnswered(&st) {
 			continue
 		}
 		st = st.withOpenTests(form.open, tests)
@@ -140,7 +141,7 @@ func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps 
 			lastCheck = i
 		}
 		hasRisk := st.Risky || st.Warning != "" || st.Impact != "" || st.Recipe != ""
-		isConfirmed := truth == Confirmed && st.If.clause() == "" && !l.keepsPlace(&st, kind)
+		isConfirmed := truth == logic.Yes && st.If.clause() == "" && !l.keepsPlace(&st, kind)
 		switch isNext := confirmed == len(steps); {
 		case isNext && (isConfirmed || isDecided):
 			steps, confirmed = append(steps, st), confirmed+1

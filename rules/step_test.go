@@ -3,13 +3,15 @@ package rules
 import (
 	"strings"
 	"testing"
+
+	"zlog/internal/base/logic"
 )
 
 func TestSteps_Selection(t *testing.T) {
 	const causes = `causes: [{id: denied, cause: x, if: {text: denied}}, {id: full, if: {text: disk full}}, {id: guess, cause: y}]`
 	for _, c := range []struct {
 		name, steps, line string
-		shows             map[SharedCause]Truth
+		shows             map[SharedCause]logic.Truth
 		want              string
 	}{
 		{"a confirmed cause comes first, and a refuted one goes",
@@ -21,15 +23,15 @@ func TestSteps_Selection(t *testing.T) {
 		{"a risky step follows its check", `[{check: A}, {repair: B, risky: true}]`, "x", nil, "A B"},
 		{"it goes with its check",
 			`[{repair: A}, {check: B, for: peer-error-unknown}, {repair: C, risky: true}]`, "x",
-			map[SharedCause]Truth{PeerErrorUnknown: Refuted}, "A"},
+			map[SharedCause]logic.Truth{PeerErrorUnknown: logic.No}, "A"},
 		{"another check does not decide it",
 			`[{check: A}, {check: B, for: full}, {repair: C, risky: true}]`, "x", nil, "A"},
 		{"an open cause does not justify it", `[{repair: A}, {repair: B, risky: true, for: guess}]`, "x", nil, "A"},
 		{"a confirmed one does", `[{repair: A}, {repair: B, risky: true, for: denied}]`, "denied", nil, "A B"},
 		{"a running process is not started", `[{check: A, for: stopped}, {repair: B, for: stopped}, {repair: C}]`, "x",
-			map[SharedCause]Truth{Stopped: Refuted}, "C"},
+			map[SharedCause]logic.Truth{Stopped: logic.No}, "C"},
 		{"a check that is answered goes", `[{check: A, for: stopped}, {repair: B, for: stopped}, {repair: C}]`, "x",
-			map[SharedCause]Truth{Stopped: Confirmed}, "B C"},
+			map[SharedCause]logic.Truth{Stopped: logic.Yes}, "B C"},
 
 		// The former keys.
 		{"if.text", `[{do: A}, {do: B, if: {text: full}}, {do: C, if: {text: denied}}]`, "denied", nil, "A C"},
@@ -37,10 +39,10 @@ func TestSteps_Selection(t *testing.T) {
 		{"confirmed-by", `[{do: A}, {do: B, confirmed-by: full}, {do: C, confirmed-by: denied}]`, "denied", nil, "A B C"},
 		{"opening words", `[{do: "With 'full', a"}, {do: "With 'denied', b"}]`, "denied", nil, "B"},
 		{"assumes and finds", `[{do: A, assumes: server-down}, {do: B, finds: recovery}, {do: C, finds: reason}]`, "x",
-			map[SharedCause]Truth{ServerDown: Refuted, Resolved: Confirmed}, "C"},
+			map[SharedCause]logic.Truth{ServerDown: logic.No, Resolved: logic.Yes}, "C"},
 	} {
 		sig := decoded[Signature](t, "{"+causes+", steps: "+c.steps+"}")
-		at := LineContext{Text: c.line, Shows: func(cause SharedCause, _ string) Truth { return c.shows[cause] }}
+		at := LineContext{Text: c.line, Shows: func(cause SharedCause, _ string) logic.Truth { return c.shows[cause] }}
 		var got []string
 		for _, st := range newSet().Steps(sig.Steps.Get(), noValues, at) {
 			got = append(got, st.Do)
@@ -53,9 +55,9 @@ func TestSteps_Selection(t *testing.T) {
 
 func TestSteps_FormerKeysOfDiagnosis(t *testing.T) {
 	dg := decoded[Diagnosis](t, `{remedy: [{do: Fix.}], after-recovery: [{do: Look.}], prevention: Avoid.}`)
-	for truth, want := range map[Truth]string{Refuted: "Fix. Avoid.prevent", Confirmed: "Look.investigate Avoid.prevent"} {
+	for truth, want := range map[logic.Truth]string{logic.No: "Fix. Avoid.prevent", logic.Yes: "Look.investigate Avoid.prevent"} {
 		var got []string
-		at := LineContext{Shows: func(SharedCause, string) Truth { return truth }}
+		at := LineContext{Shows: func(SharedCause, string) logic.Truth { return truth }}
 		for _, st := range newSet().Steps(dg.Remedy.Get(), noValues, at) {
 			got = append(got, st.Do+string(st.Purpose))
 		}
@@ -77,7 +79,7 @@ func TestSteps_FormerConditionsMoveOnlyAdviceForALine(t *testing.T) {
 		`{repair: B, if: {text: denied}}`:              "BB",
 	} {
 		sig := decoded[Signature](t, "{steps: [{do: A}, "+step+"]}")
-		at := LineContext{set: newSet(), Text: "denied", Shows: func(SharedCause, string) Truth { return Confirmed }}
+		at := LineContext{set: newSet(), Text: "denied", Shows: func(SharedCause, string) logic.Truth { return logic.Yes }}
 		advice, _ := at.selectSteps(sig.Steps.Get(), lineAdvice)
 		if got := advice[0].Do + at.applicableSteps(sig.Steps.Get())[0].Do; got != want {
 			t.Errorf("%s: got %s, want %s", step, got, want)
@@ -95,8 +97,8 @@ func TestSteps_OverriddenRemedyKeepsLaterSteps(t *testing.T) {
 	} {
 		s := loadWithBase(t, base, "diagnoses: [{id: mesh-lost, "+keys+"}]")
 		var got [2]string
-		for i, resolved := range []Truth{Refuted, Confirmed} {
-			at := LineContext{Shows: func(SharedCause, string) Truth { return resolved }}
+		for i, resolved := range []logic.Truth{logic.No, logic.Yes} {
+			at := LineContext{Shows: func(SharedCause, string) logic.Truth { return resolved }}
 			for _, st := range s.Steps(s.Diagnosis("mesh-lost").Remedy.Get(), noValues, at) {
 				got[i] += st.Do
 			}

@@ -25,6 +25,14 @@ type Advice struct {
 	Alone           bool   `json:"alone,omitempty"` // it was the command's only row, so the user asked about it
 }
 
+// These methods alone say what a pair's row means. Both the checks and State ask them.
+
+func (a *Advice) hasAccess() bool          { return a.Dial || a.Bind }
+func (a *Advice) identityHasRouter() bool  { return a.IdentityRouters > 0 }
+func (a *Advice) serviceHasRouter() bool   { return a.ServiceRouters > 0 }
+func (a *Advice) sharesRouter() bool       { return a.CommonRouters > 0 }
+func (a *Advice) sharesOnlineRouter() bool { return a.OnlineRouters > 0 }
+
 // defaultAdmin is the identity that a controller creates for its administrator. It has no services.
 const defaultAdmin = "Default Admin"
 

@@ -2,61 +2,80 @@ package evidence
 
 import "cmp"
 
+// An adviceResult is the result of one check on a row of the policy advisor.
+type adviceResult struct {
+	check             Check
+	problem           string // "identity", "service" or "pair"; "" if the check passed
+	identity, service string // whom the result is about; either may be empty
+}
+
 // checkAdvice reports the errors in the policy advisor's rows, once for each identity or service at fault.
 func (r *Report) checkAdvice() {
-	type subject struct {
-		check             Check
-		failed            bool
-		identity, service string
-	}
-	seen := map[subject]bool{}
-	add := func(check Check, row *Advice, problem, identity, service string) {
-		if problem == "" { // --after needs only one row that passes
-			identity, service = row.Identity, ""
-		}
-		key := subject{check, problem != "", identity, service}
-		if seen[key] {
-			return
-		}
-		seen[key] = true
-		o := Outcome{Check: check, Nodes: []string{cmp.Or(row.Identity, row.Service)}, Cited: []Citation{row.cite()},
-			Mentions: []string{identity, service}}
-		if problem != "" {
-			o.fail("problem", problem, "identity", row.Identity, "service", row.Service)
-		}
-		r.add(o)
-	}
+	seen := map[adviceResult]bool{}
 	for i := range r.set.advice.Rows {
 		row := &r.set.advice.Rows[i]
-		if !row.isPair() {
-			if problem := r.orphanProblem(row); problem != "" {
-				add(NoAccess, row, problem, row.Identity, row.Service)
+		for _, result := range r.checkRow(row) {
+			if seen[result] {
+				continue
 			}
-			continue
-		}
-		if !row.Dial && !row.Bind {
-			add(NoAccess, row, "pair", row.Identity, row.Service)
-		} else {
-			add(NoAccess, row, "", "", "")
-		}
-		if row.IdentityRouters == 0 {
-			add(NoCommonRouter, row, "identity", row.Identity, "")
-		}
-		if row.ServiceRouters == 0 {
-			add(NoCommonRouter, row, "service", "", row.Service)
-		}
-		switch {
-		case row.IdentityRouters == 0 || row.ServiceRouters == 0:
-		case row.CommonRouters == 0:
-			add(NoCommonRouter, row, "pair", row.Identity, row.Service)
-		case row.OnlineRouters == 0:
-			add(NoCommonRouter, row, "", "", "")
-			add(CommonRoutersOffline, row, "pair", "", row.Service)
-		default:
-			add(NoCommonRouter, row, "", "", "")
-			add(CommonRoutersOffline, row, "", "", "")
+			seen[result] = true
+			o := Outcome{
+				Check: result.check, Nodes: []string{cmp.Or(row.Identity, row.Service)},
+				Cited: []Citation{row.cite()}, Mentions: []string{result.identity, result.service},
+			}
+			if result.problem != "" {
+				o.fail("problem", result.problem, "identity", row.Identity, "service", row.Service)
+			}
+			r.add(o)
 		}
 	}
+}
+
+// checkRow returns the results of the checks that a row decides.
+func (r *Report) checkRow(row *Advice) []adviceResult {
+	if row.isPair() {
+		return append([]adviceResult{row.checkAccess()}, row.checkRouters()...)
+	}
+	if problem := r.orphanProblem(row); problem != "" {
+		return []adviceResult{row.failed(NoAccess, problem)}
+	}
+	return nil
+}
+
+func (a *Advice) checkAccess() adviceResult {
+	if a.hasAccess() {
+		return a.passed(NoAccess)
+	}
+	return a.failed(NoAccess, "pair")
+}
+
+func (a *Advice) checkRouters() []adviceResult {
+	var lacking []adviceResult
+	if !a.identityHasRouter() {
+		lacking = append(lacking, adviceResult{check: NoCommonRouter, problem: "identity", identity: a.Identity})
+	}
+	if !a.serviceHasRouter() {
+		lacking = append(lacking, adviceResult{check: NoCommonRouter, problem: "service", service: a.Service})
+	}
+	switch {
+	case len(lacking) > 0: // that the two share no router is only a consequence
+		return lacking
+	case !a.sharesRouter():
+		return []adviceResult{a.failed(NoCommonRouter, "pair")}
+	case !a.sharesOnlineRouter():
+		offline := adviceResult{check: CommonRoutersOffline, problem: "pair", service: a.Service}
+		return []adviceResult{a.passed(NoCommonRouter), offline}
+	}
+	return []adviceResult{a.passed(NoCommonRouter), a.passed(CommonRoutersOffline)}
+}
+
+// passed leaves out the service, because --after needs only one passing row of each identity.
+func (a *Advice) passed(check Check) adviceResult {
+	return adviceResult{check: check, identity: a.Identity}
+}
+
+func (a *Advice) failed(check Check, problem string) adviceResult {
+	return adviceResult{check: check, problem: problem, identity: a.Identity, service: a.Service}
 }
 
 // orphanProblem says whether an identity without services, or a service without identities, is at fault. Every network

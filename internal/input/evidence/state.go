@@ -7,40 +7,28 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/input/inventory"
 )
 
-// Truth is the answer to a question that the evidence may leave open.
-type Truth int8
-
-// The answers.
-const (
-	Unknown Truth = iota
-	Yes
-	No
-)
-
-// String returns "unknown", "yes" or "no".
-func (t Truth) String() string { return [...]string{"unknown", "yes", "no"}[t] }
-
 // Answer is what the output of the ziti CLI says about one question.
 type Answer struct {
-	Truth Truth
+	Truth logic.Truth
 	// Presumed replaces an Unknown if one assumes that the user ran the command for the subject of the question, and
 	// gave all of its output. Without its command line, an empty table could be that of any service.
-	Presumed Truth
+	Presumed logic.Truth
 	Cited    []Citation // for Truth or Presumed
 }
 
 func proven(holds bool, cited ...Citation) Answer {
 	if holds {
-		return Answer{Truth: Yes, Cited: cited}
+		return Answer{Truth: logic.Yes, Cited: cited}
 	}
-	return Answer{Truth: No, Cited: cited}
+	return Answer{Truth: logic.No, Cited: cited}
 }
 
 // Likely returns the truth or, if that is unknown, what is presumed.
-func (a Answer) Likely() Truth { return cmp.Or(a.Truth, a.Presumed) }
+func (a Answer) Likely() logic.Truth { return cmp.Or(a.Truth, a.Presumed) }
 
 func (a Answer) presumed() Answer {
 	return Answer{Presumed: a.Likely(), Cited: a.Cited}
@@ -267,7 +255,7 @@ func (s *State) anyOnline(l *listing, routers []string) Answer {
 	var cited []Citation
 	for _, name := range routers {
 		a := s.RouterOnline(name)
-		if a.Truth != No {
+		if a.Truth != logic.No {
 			return a
 		}
 		cited = append(cited, a.Cited...)
@@ -388,7 +376,7 @@ func (s *State) Advice(service string) (rows []Advice) {
 // IdentityHasRouter reports whether an edge router policy gives an identity any edge router, online or not.
 func (s *State) IdentityHasRouter(identity string) Answer {
 	if row := s.byIdentity[s.name(identity)]; row != nil {
-		return proven(row.IdentityRouters > 0, row.cite())
+		return proven(row.identityHasRouter(), row.cite())
 	}
 	return hasRouter(s.ofOwner(routerEntity, "", s.name(identity)))
 }
@@ -397,7 +385,7 @@ func (s *State) IdentityHasRouter(identity string) Answer {
 func (s *State) ServiceHasRouter(service string) Answer {
 	service, _ = s.serviceName(service)
 	if row := s.byService[service]; row != nil {
-		return proven(row.ServiceRouters > 0, row.cite())
+		return proven(row.serviceHasRouter(), row.cite())
 	}
 	return hasRouter(s.ofOwner(routerEntity, service, ""))
 }
@@ -417,16 +405,16 @@ func (s *State) IdentityHasOnlineRouter(identity string) Answer {
 	}
 	var decisive *Advice // an online router outranks the rows that cover all of the identity's routers
 	for _, row := range s.advice {
-		decides := row.OnlineRouters > 0 || row.CommonRouters == row.IdentityRouters
+		decides := row.sharesOnlineRouter() || row.CommonRouters == row.IdentityRouters
 		if row.isPair() && row.Identity == identity && decides && (decisive == nil ||
 			cmp.Or(decisive.OnlineRouters-row.OnlineRouters, strings.Compare(row.Service, decisive.Service)) < 0) {
 			decisive = row
 		}
 	}
 	if decisive != nil {
-		return proven(decisive.OnlineRouters > 0, decisive.cite())
+		return proven(decisive.sharesOnlineRouter(), decisive.cite())
 	}
-	if a := s.AnyRouterOnline(); a.Truth != Yes {
+	if a := s.AnyRouterOnline(); a.Truth != logic.Yes {
 		return a
 	}
 	return Answer{}
@@ -435,13 +423,13 @@ func (s *State) IdentityHasOnlineRouter(identity string) Answer {
 // ShareRouter reports whether an identity and a service have an edge router in common, online or not.
 func (s *State) ShareRouter(identity, service string) Answer {
 	if row := s.pair(identity, service); row != nil {
-		return proven(row.CommonRouters > 0, row.cite())
+		return proven(row.sharesRouter(), row.cite())
 	}
 	if common, own, other := s.commonRouters(identity, service); own != nil && other != nil {
 		return proven(len(common) > 0, own.cite(), other.cite())
 	}
 	for _, a := range []Answer{s.IdentityHasRouter(identity), s.ServiceHasRouter(service)} {
-		if a.Truth == No {
+		if a.Truth == logic.No {
 			return a
 		}
 	}
@@ -451,13 +439,13 @@ func (s *State) ShareRouter(identity, service string) Answer {
 // ShareOnlineRouter reports whether an identity and a service have an online edge router in common.
 func (s *State) ShareOnlineRouter(identity, service string) Answer {
 	if row := s.pair(identity, service); row != nil {
-		return proven(row.OnlineRouters > 0, row.cite())
+		return proven(row.sharesOnlineRouter(), row.cite())
 	}
 	if common, own, _ := s.commonRouters(identity, service); len(common) > 0 {
 		return s.anyOnline(own, common)
 	}
 	for _, a := range []Answer{s.ShareRouter(identity, service), s.IdentityHasOnlineRouter(identity)} {
-		if a.Truth == No {
+		if a.Truth == logic.No {
 			return a
 		}
 	}
@@ -495,7 +483,7 @@ func (s *State) AllowsInterceptedPorts(service string) (a Answer, rejected []str
 		rejected = append(rejected, r.String())
 	}
 	a = proven(len(rejected) == 0, intercept.cite(), host.cite())
-	if hasHost.Truth != Yes || hasIntercept.Truth != Yes {
+	if hasHost.Truth != logic.Yes || hasIntercept.Truth != logic.Yes {
 		a = a.presumed()
 	}
 	return a, rejected

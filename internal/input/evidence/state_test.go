@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 )
@@ -133,14 +134,14 @@ func TestState_Answers(t *testing.T) {
 		for form, r := range forms {
 			a := test.ask(r.State)
 			got := a.Truth.String()
-			if a.Presumed != evidence.Unknown {
+			if a.Presumed != logic.Unknown {
 				got = "presumed " + a.Presumed.String()
 			}
 			if got != test.want || (len(a.Cited) == 0) != (got == "unknown") {
 				t.Errorf("%s, %s: got %s with %v, want %s", test.name, form, got, a.Cited, test.want)
 			}
 		}
-		if a := test.ask(&state{}); a.Truth != evidence.Unknown {
+		if a := test.ask(&state{}); a.Truth != logic.Unknown {
 			t.Errorf("%s: the zero State answers %s", test.name, a.Truth)
 		}
 	}
@@ -160,9 +161,9 @@ func TestTables_WrappedAtAnyWidth(t *testing.T) {
 	text := cli("terminators.txt", "edge-routers-offline.txt", "links.txt", "advisor-no-access.txt", "advisor-routers-offline.txt")
 	for width := 50; width < 200; width++ {
 		s := checkText(t, wrapAt(width, text)).State
-		got := []evidence.Truth{s.HasTerminator(orders).Truth, s.Linked("er-bilby", "er-dunnart").Truth,
+		got := []logic.Truth{s.HasTerminator(orders).Truth, s.Linked("er-bilby", "er-dunnart").Truth,
 			s.HasTerminator("crm").Truth, s.RouterOnline("er-dunnart").Truth, s.ShareOnlineRouter(laptop, wiki).Truth}
-		if !slices.Equal(got, []evidence.Truth{evidence.Yes, evidence.Yes, evidence.No, evidence.No, evidence.No}) {
+		if !slices.Equal(got, []logic.Truth{logic.Yes, logic.Yes, logic.No, logic.No, logic.No}) {
 			t.Errorf("width %d: %v", width, got)
 		}
 	}
@@ -223,7 +224,7 @@ func TestCLIOutput_TruncatedProvesNoAbsence(t *testing.T) {
 		for end := range text {
 			var set evidence.Set
 			set.Add(name, evidence.Detect(name, text[:end]), text[:end])
-			if ask(set.Check(evidence.Logs{}, time.Now).State).Truth == evidence.No {
+			if ask(set.Check(evidence.Logs{}, time.Now).State).Truth == logic.No {
 				t.Errorf("%s: the first %d bytes answer no", name, end)
 			}
 		}

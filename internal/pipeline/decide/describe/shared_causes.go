@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -37,20 +38,20 @@ var tests = map[rules.SharedCause]test{
 }
 
 // sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.
-func sharedCauses(c *finding.Linked) func(rules.SharedCause, string) rules.Truth {
-	return func(cause rules.SharedCause, host string) rules.Truth {
+func sharedCauses(c *finding.Linked) func(rules.SharedCause, string) logic.Truth {
+	return func(cause rules.SharedCause, host string) logic.Truth {
 		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
 		switch t, q := tests[cause], (question{c, host}); {
 		case listed >= 0 && c.Settled[listed].Confirmed:
-			return rules.Confirmed
+			return logic.Yes
 		case listed >= 0:
-			return rules.Refuted
+			return logic.No
 		case t.confirms != nil && t.confirms(q):
-			return rules.Confirmed
+			return logic.Yes
 		case t.refutes != nil && t.refutes(q):
-			return rules.Refuted
+			return logic.No
 		}
-		return rules.Open
+		return logic.Unknown
 	}
 }
 

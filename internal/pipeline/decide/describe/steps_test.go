@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 	"zlog/internal/pipeline/logtest"
@@ -140,7 +141,7 @@ func TestSteps_VersionsAndValues(t *testing.T) {
 		return inferredValues(c)(name)
 	}
 	answered := func(log string, options ...option) any {
-		return sharedCauses(linked(log, options...))(rules.PeerErrorUnknown, "") == rules.Refuted
+		return sharedCauses(linked(log, options...))(rules.PeerErrorUnknown, "") == logic.No
 	}
 	check(t, []row{
 		{"an old controller", fitted("failed 0 version=v1.6.0"), "[old<2.0.0]"},

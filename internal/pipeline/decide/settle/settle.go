@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
@@ -169,10 +170,10 @@ func (q *inquiry) run(t listTest) (result *finding.Settlement) {
 	}
 	for _, service := range services {
 		r := t.ask(q, service)
-		if r.Likely() == evidence.Unknown || r.Likely() == evidence.Yes && result != nil {
+		if r.Likely() == logic.Unknown || r.Likely() == logic.Yes && result != nil {
 			continue
 		}
-		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Likely() == evidence.No, Fault: t.fault,
+		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Likely() == logic.No, Fault: t.fault,
 			Cited: r.Cited, Values: q.values(service, r.about)}
 		if result.Confirmed {
 			q.blamed = append(q.blamed, r.about...)
@@ -211,8 +212,8 @@ const maxBlamed = 3
 // from its identity, so without a match they are the service's hosts, or the one client that the user asked about.
 func (q *inquiry) identities(service string) (names []string) {
 	names = generic.Filter(q.names, func(name string) bool {
-		return q.state.IdentityHasRouter(name).Truth != evidence.Unknown ||
-			q.state.CanDial(name, service).Truth != evidence.Unknown
+		return q.state.IdentityHasRouter(name).Truth != logic.Unknown ||
+			q.state.CanDial(name, service).Truth != logic.Unknown
 	})
 	if len(names) > 0 {
 		return names
@@ -229,14 +230,14 @@ func (q *inquiry) identities(service string) (names []string) {
 // askEach puts a question about each identity. It fails if all of them fail. One host is enough for it to pass, but a
 // client's success says nothing about the other clients.
 func (q *inquiry) askEach(service string, ask func(identity string) evidence.Answer) reply {
-	by := map[evidence.Truth]reply{}
+	by := map[logic.Truth]reply{}
 	for _, identity := range q.identities(service) {
 		a := ask(identity)
 		r := by[a.Truth]
 		r.Truth, r.Cited, r.about = a.Truth, append(r.Cited, a.Cited...), append(r.about, identity)
 		by[a.Truth] = r
 	}
-	passed, failed := by[evidence.Yes], by[evidence.No]
+	passed, failed := by[logic.Yes], by[logic.No]
 	switch {
 	case passed.about == nil:
 		return failed
@@ -275,26 +276,26 @@ func (q *inquiry) hasAccess(service string) reply {
 func (q *inquiry) areNamedRoutersOnline(string) (r reply) {
 	for _, router := range q.routers {
 		a := q.state.RouterOnline(router)
-		if a.Truth != evidence.No {
+		if a.Truth != logic.No {
 			return reply{}
 		}
-		r.Truth, r.Cited = evidence.No, append(r.Cited, a.Cited...)
+		r.Truth, r.Cited = logic.No, append(r.Cited, a.Cited...)
 	}
 	return r
 }
 
 // hasOnlineRouter leaves an identity without routers to the tests of its policies.
 func (q *inquiry) hasOnlineRouter(service string) reply {
-	if ofPair((*evidence.State).ShareRouter)(q, service).Truth == evidence.No {
+	if ofPair((*evidence.State).ShareRouter)(q, service).Truth == logic.No {
 		return reply{}
 	}
-	if r := ofPair((*evidence.State).ShareOnlineRouter)(q, service); r.Truth != evidence.Unknown {
+	if r := ofPair((*evidence.State).ShareOnlineRouter)(q, service); r.Truth != logic.Unknown {
 		return r
 	}
-	if a := q.state.AnyRouterOnline(); a.Likely() == evidence.No && len(q.routers) == 0 {
+	if a := q.state.AnyRouterOnline(); a.Likely() == logic.No && len(q.routers) == 0 {
 		return reply{a, q.names}
 	}
-	if len(q.routers) == 1 && q.state.RouterOnline(q.routers[0]).Truth == evidence.Yes {
+	if len(q.routers) == 1 && q.state.RouterOnline(q.routers[0]).Truth == logic.Yes {
 		return reply{q.state.RouterOnline(q.routers[0]), q.names}
 	}
 	return reply{}
@@ -320,7 +321,7 @@ func (q *inquiry) hasInstance(service string) reply {
 
 // usesInstances fails if only one of the two sides uses instance IDs at all.
 func (q *inquiry) usesInstances(service string) reply {
-	if r := q.hasInstance(service); r.Truth == evidence.No && (*q.instance == "" || len(r.about) == 0) {
+	if r := q.hasInstance(service); r.Truth == logic.No && (*q.instance == "" || len(r.about) == 0) {
 		return r
 	}
 	return reply{}
