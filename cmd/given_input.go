@@ -8,11 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/rules"
 )
-
-// inputVariable stands for the input in a rule's zlog command. Redacted output keeps it, because paths are private.
-const inputVariable = `"${LOGS:?the path of these logs}"`
 
 // givenInput says how a suggested zlog command reads the input of this run again.
 type givenInput struct {
@@ -80,11 +78,5 @@ func (g givenInput) fillFinding(d *diagnosis.Diagnosis) {
 	if d == nil || g.arguments == "" {
 		return
 	}
-	d.Remediation = slices.Clone(d.Remediation)
-	for i := range d.Remediation {
-		if step := &d.Remediation[i]; strings.Contains(step.Command, inputVariable) {
-			step.Command = strings.ReplaceAll(step.Command, inputVariable, g.arguments)
-			step.Do = strings.TrimSpace(step.Do + " " + g.note)
-		}
-	}
+	plan.NameInput(d, g.arguments, g.note)
 }

@@ -112,15 +112,15 @@ func bindCauses(causes *Lazy[[]Cause], steps *Lazy[[]RemediationStep]) {
 	causes.set(slices.DeleteFunc(named, func(c Cause) bool { return c.Cause == "" && c.ID != "" }))
 }
 
-// judgeShared returns what the logs show about a shared cause. host is where a step for it is run, or "".
-func (l *LineContext) judgeShared(id, host string) logic.Truth {
+// judgeShared returns what the logs show about a shared cause. hosts are where a step for it is run, if known.
+func (l *LineContext) judgeShared(id string, hosts []string) logic.Truth {
 	if stage, isStage := strings.CutSuffix(id, stageSuffix); isStage && l.passedStage(stage) {
 		return logic.No
 	}
 	if truth, isSettled := l.settled[id]; isSettled || l.Shows == nil {
 		return truth
 	}
-	return l.Shows(SharedCause(id), host)
+	return l.Shows(SharedCause(id), hosts)
 }
 
 // passedStage reports whether the line proves that a stage succeeded.
@@ -180,11 +180,11 @@ func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Gua
 	if c := st.cause(id); c != nil {
 		return l.judgeCause(c)
 	}
-	host := ""
+	var hosts []string
 	if l.value != nil {
-		host = Fill(st.RunOn, l.value)
+		hosts = FillRunOn(st.RunOn, l.value).Hosts
 	}
-	return l.judgeShared(id, host), Guard{}
+	return l.judgeShared(id, hosts), Guard{}
 }
 
 // addTests adds to g the tests of the line that are in more.

@@ -27,7 +27,7 @@ func separateVariable(steps []diagnosis.Step, variable string) {
 		if !use.MatchString(st.Command) {
 			continue
 		}
-		host, _, _ := strings.Cut(st.Machine, ", ")
+		host := st.RunOn.Place
 		if !slices.Contains(hosts, host) {
 			hosts = append(hosts, host)
 		}

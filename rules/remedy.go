@@ -66,7 +66,8 @@ func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
 func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 	for i := range out {
 		st := &out[i]
-		st.Do, st.Machine, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Machine), stripFallbacks(st.Danger)
+		st.Do, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Danger)
+		st.SetRunOn(readRunOn(st.Machine, stripFallbacks))
 		s.setScript(st, st.Command, noValues)
 	}
 	return out
@@ -213,7 +214,8 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	out := l.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
-		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)
+		st.Do, st.Danger = Fill(st.Do, value), Fill(st.Danger, value)
+		st.SetRunOn(FillRunOn(st.Machine, value))
 		st.Summary, st.Risk = Fill(st.Summary, inProse), Fill(st.Risk, inProse)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {

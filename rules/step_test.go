@@ -42,7 +42,7 @@ func TestSteps_Selection(t *testing.T) {
 			map[SharedCause]logic.Truth{ServerDown: logic.No, Resolved: logic.Yes}, "C"},
 	} {
 		sig := decoded[Signature](t, "{"+causes+", steps: "+c.steps+"}")
-		at := LineContext{Text: c.line, Shows: func(cause SharedCause, _ string) logic.Truth { return c.shows[cause] }}
+		at := LineContext{Text: c.line, Shows: func(cause SharedCause, _ []string) logic.Truth { return c.shows[cause] }}
 		var got []string
 		for _, st := range newSet().Steps(sig.Steps.Get(), noValues, at) {
 			got = append(got, st.Do)
@@ -57,7 +57,7 @@ func TestSteps_FormerKeysOfDiagnosis(t *testing.T) {
 	dg := decoded[Diagnosis](t, `{remedy: [{do: Fix.}], after-recovery: [{do: Look.}], prevention: Avoid.}`)
 	for truth, want := range map[logic.Truth]string{logic.No: "Fix. Avoid.prevent", logic.Yes: "Look.investigate Avoid.prevent"} {
 		var got []string
-		at := LineContext{Shows: func(SharedCause, string) logic.Truth { return truth }}
+		at := LineContext{Shows: func(SharedCause, []string) logic.Truth { return truth }}
 		for _, st := range newSet().Steps(dg.Remedy.Get(), noValues, at) {
 			got = append(got, st.Do+string(st.Purpose))
 		}
@@ -79,7 +79,7 @@ func TestSteps_FormerConditionsMoveOnlyAdviceForALine(t *testing.T) {
 		`{repair: B, if: {text: denied}}`:              "BB",
 	} {
 		sig := decoded[Signature](t, "{steps: [{do: A}, "+step+"]}")
-		at := LineContext{set: newSet(), Text: "denied", Shows: func(SharedCause, string) logic.Truth { return logic.Yes }}
+		at := LineContext{set: newSet(), Text: "denied", Shows: func(SharedCause, []string) logic.Truth { return logic.Yes }}
 		advice, _ := at.selectSteps(sig.Steps.Get(), lineAdvice)
 		if got := advice[0].Do + at.applicableSteps(sig.Steps.Get())[0].Do; got != want {
 			t.Errorf("%s: got %s, want %s", step, got, want)
@@ -98,7 +98,7 @@ func TestSteps_OverriddenRemedyKeepsLaterSteps(t *testing.T) {
 		s := loadWithBase(t, base, "diagnoses: [{id: mesh-lost, "+keys+"}]")
 		var got [2]string
 		for i, resolved := range []logic.Truth{logic.No, logic.Yes} {
-			at := LineContext{Shows: func(SharedCause, string) logic.Truth { return resolved }}
+			at := LineContext{Shows: func(SharedCause, []string) logic.Truth { return resolved }}
 			for _, st := range s.Steps(s.Diagnosis("mesh-lost").Remedy.Get(), noValues, at) {
 				got[i] += st.Do
 			}

@@ -49,7 +49,7 @@ func TestSummary_RecipeReferenceKeepsVersionAndInstallation(t *testing.T) {
 	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
 	d := newFinding("diverged", diagnosis.Ongoing, 0)
 	for _, do := range []string{"Stop it.", "Wipe it.", "Start it."} {
-		d.Remediation = append(d.Remediation, diagnosis.Step{Do: do, Machine: "b, with kubectl", Recipe: recipe})
+		d.Remediation = append(d.Remediation, diagnosis.Step{Do: do, Machine: "b, with kubectl", RunOn: diagnosis.RunOn{Place: "b"}, Recipe: recipe})
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}, Nodes: []diagnosis.Node{
 		{Name: "a", Version: "v1.1.15", Installation: "package"}, {Name: "b", Version: "v1.6.8", Installation: "kubernetes"},

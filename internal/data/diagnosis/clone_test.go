@@ -1,6 +1,9 @@
 package diagnosis
 
-import "testing"
+import (
+	"reflect"
+	"testing"
+)
 
 func TestClone_KeepsWhatRenderingNeeds(t *testing.T) {
 	r := &Result{Sources: []Source{{Host: "secret"}}, Diagnoses: []Diagnosis{{
@@ -8,7 +11,7 @@ func TestClone_KeepsWhatRenderingNeeds(t *testing.T) {
 		SharedTitle: "Refresh failed",
 	}}}
 	c := r.Clone()
-	if d := c.Diagnoses[0]; d.Evidence[0].Message != 7 || d.Remediation[0] != r.Diagnoses[0].Remediation[0] {
+	if d := c.Diagnoses[0]; d.Evidence[0].Message != 7 || !reflect.DeepEqual(d.Remediation[0], r.Diagnoses[0].Remediation[0]) {
 		t.Errorf("got %+v", d)
 	}
 	if got := c.Diagnoses[0].TitleOfAll(); got != "Refresh failed" {

@@ -22,6 +22,7 @@ type Step struct {
 	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 	Purpose  Purpose    `json:"purpose,omitempty"` // what it is for; "" if its rule does not say
 
+	RunOn    RunOn  `json:"-"` // the parts of Machine; see SetRunOn
 	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
 	ReadOnly bool   `json:"-"` // its command only looks
 	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.

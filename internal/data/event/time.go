@@ -55,3 +55,11 @@ func Earlier(a, b time.Time) time.Time {
 
 // TimeOfDay formats the time of day in UTC.
 func TimeOfDay(t time.Time) string { return t.UTC().Format(time.TimeOnly) }
+
+// JournalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
+func JournalTime(t time.Time) string {
+	if !HasDate(t) {
+		return ""
+	}
+	return t.UTC().Format("2006-01-02 15:04 UTC")
+}

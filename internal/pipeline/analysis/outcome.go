@@ -8,6 +8,7 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/decide"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/rules"
 )
 
@@ -52,7 +53,6 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
 			sections.Wait()
 			out.Evidence = report
-			out.useUnitStates()
 			found := slices.Clone(res.Diagnoses)
 			filter.applyTimeRange(res)
 			inRange := slices.Clone(res.Diagnoses)
@@ -73,6 +73,13 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
+}
+
+// FillCollectedValues completes the commands in the result with the names and paths in evidence files and in pasted
+// commands. Redaction knows only the names in the logs, so it must not be called for a result that will be shared.
+func (o *Outcome) FillCollectedValues() {
+	collected := plan.Collected{Result: o.Result, Rules: o.Rules, Evidence: o.Evidence, Commands: o.commands}
+	collected.Fill()
 }
 
 // withoutExcluded removes the crashes of the nodes whose problems the user has all accepted or filtered out. found are

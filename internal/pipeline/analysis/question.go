@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/describe"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/plan"
 )
 
 // maxQuestionMessages is the number of messages up to which an input is a question about them.
@@ -41,7 +42,7 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 	}
 	if 2*len(known) >= len(events) { // any prose has a line that resembles some message
 		best := slices.MaxFunc(known, func(a, b describe.Message) int { return int(a.Rank() - b.Rank()) })
-		r.Inconclusive = []diagnosis.Diagnosis{describe.Interpreted(a.Rules, best)}
+		r.Inconclusive = []diagnosis.Diagnosis{plan.Message(a.Rules, describe.Interpreted(best), best.Meaning)}
 	}
 }
 

@@ -1,8 +1,10 @@
-// Package decide turns matches and facts into findings and a verdict, in one pass through six stages:
+// Package decide turns matches and facts into findings and a verdict:
 //
-//	candidates ─► judge ─► link ─► rank ─► describe ─► assess
+//	candidates ─► judge ─► link ─► rank ─► settle ─► describe ─► plan ─► assess
+//	    ▲                            │
+//	    └────────── divide ◄─────────┘ at most once
 //
-// Each stage is a package in this directory, and returns a type of its own; see package finding.
+// Each stage is a package in this directory, and package finding has the types that they exchange.
 package decide
 
 import (
@@ -22,6 +24,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/internal/pipeline/decide/link"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/internal/pipeline/decide/settle"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -78,7 +81,8 @@ func Run(in Input, r *diagnosis.Result) {
 			interruptions = interruptions.Merge(failures.Summarize(found))
 		}
 	})
-	r.Diagnoses = describe.Findings(r, in.Whole, found, linked.Dropped, report.Outcomes)
+	planner := plan.New(r, in.Whole, found, report)
+	r.Diagnoses = planner.Findings(describe.Findings(r.Nodes, found, linked.Dropped, report.Outcomes))
 	r.Signatures = describe.Signatures(r, in.Clusters, found)
 	for _, s := range r.OtherMessages() {
 		s.Disposition = cmp.Or(ledger[s.ID], diagnosis.Harmless) // a signature that says more took its lines
@@ -100,7 +104,7 @@ func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Judged) []
 			c := finding.NewLinked(doubt)
 			listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
 			if c.Scope == s && in.Selected(c.Outline()) && slices.ContainsFunc(r.Signatures, listed) {
-				open[i].Doubts = append(open[i].Doubts, describe.Alone(c, r.Nodes))
+				open[i].Doubts = append(open[i].Doubts, plan.Alone(describe.One(c, r.Nodes), r.Nodes))
 			}
 		}
 	}
@@ -119,7 +123,7 @@ func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked) *diagn
 	if !in.Selected(c.Outline()) {
 		return nil
 	}
-	d := describe.Alone(c, r.Nodes)
+	d := plan.Alone(describe.One(c, r.Nodes), r.Nodes)
 	d.Role = diagnosis.RootCause
 	return &d
 }
@@ -153,6 +157,6 @@ func FailedCheck(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	if len(found) == 0 {
 		return nil
 	}
-	d := describe.One(found[0], nil)
+	d := plan.Unedited(describe.One(found[0], nil))
 	return &d
 }

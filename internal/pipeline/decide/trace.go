@@ -11,6 +11,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/internal/pipeline/decide/link"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/rules/solve"
 )
 
@@ -33,7 +34,8 @@ func Trace(s *finding.Scope, traced *dial.Conclusions, r *diagnosis.Result) *dia
 	}
 	scratch := *r
 	scratch.Nodes = slices.Clone(r.Nodes)
-	d := describe.Findings(&scratch, &alone, found, nil, nil)[0]
+	planner := plan.New(&scratch, &alone, found, nil)
+	d := planner.Findings(describe.Findings(scratch.Nodes, found, nil, nil))[0]
 	d.Impact = nil // only an incident has one
 	return &d
 }

@@ -99,8 +99,8 @@ func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagno
 func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
 	return slices.DeleteFunc(slices.Clone(nodes), func(n diagnosis.Node) bool {
 		return !slices.ContainsFunc(steps, func(s diagnosis.Step) bool {
-			host, _, _ := strings.Cut(s.Machine, ", ")
-			return n.Name == host || len(nodes) == 1 && n.Kind == diagnosis.Controller && s.Impact != ""
+			isOnlyMember := len(nodes) == 1 && n.Kind == diagnosis.Controller && s.Impact != ""
+			return n.Name == s.RunOn.Place || isOnlyMember
 		})
 	})
 }

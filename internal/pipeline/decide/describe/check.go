@@ -16,7 +16,7 @@ import (
 const maxQuotedLogLines = 3
 
 // describeCheck describes the failures of one evidence check. The steps address the first of them.
-func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+func describeCheck(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
 	logged := quoteLines(c.Scope, nil, c.Supporting)
 	logged = logged[:min(len(logged), maxQuotedLogLines)]
 	if len(logged) == 0 {
@@ -25,14 +25,14 @@ func describeCheck(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 	d.Evidence = quoteLines(c.Scope, nil, event.Logged(c.Best.Evidence...)) // the values, for conditional steps
 	first := *c
 	first.Nodes = c.Outcome.Nodes[:1]
-	describeRule(d, &first, nodes)
+	describeRule(d, advice, &first, nodes)
 	d.Evidence = d.Evidence[:0]
 	sentences := []string{d.Summary}
 	described := 1
 	for _, other := range c.JudgedOthers {
 		if other.Rule != nil {
 			var next diagnosis.Diagnosis
-			describeRule(&next, finding.NewLinked(other), nodes)
+			describeRule(&next, &finding.Advice{}, finding.NewLinked(other), nodes)
 			if !slices.Contains(sentences, next.Summary) {
 				sentences = append(sentences, next.Summary)
 			}

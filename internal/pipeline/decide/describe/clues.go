@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
@@ -22,10 +21,10 @@ var clueNotes = map[finding.ClueKind]string{
 }
 
 // describeClues quotes the clues to the incident of c, and lists the messages that were new as it began.
-func describeClues(d *diagnosis.Diagnosis, c *finding.Linked) {
+func describeClues(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	inc := c.Incident
 	if inc.Cause != nil {
-		describeKnownCause(d, c)
+		describeKnownCause(d, advice, c)
 	}
 	for _, clue := range inc.Clues {
 		e := newEvidence(c.Scope, clue.Line)
@@ -61,7 +60,7 @@ func whyCluesAreUnchecked(c *finding.Linked) string {
 }
 
 // describeKnownCause puts the line that produced the incident of c, with its meaning and steps, before the failure.
-func describeKnownCause(d *diagnosis.Diagnosis, c *finding.Linked) {
+func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	line := c.Incident.Cause
 	sig := c.Scope.Rules.Signature(line.Signature)
 	e := newEvidence(c.Scope, line)
@@ -75,9 +74,9 @@ func describeKnownCause(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
 	}
-	d.Summary = appendSentence(line.Node+" logged this at "+event.TimeOfDay(line.At)+", "+when+".",
+	d.Summary = textutil.AppendSentence(line.Node+" logged this at "+event.TimeOfDay(line.At)+", "+when+".",
 		rules.Fill(sig.Meaning.Get(), line.Capture))
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
-	d.Remediation = slices.Concat(c.Scope.Rules.Steps(sig.Steps.Get(), line.Capture, at), d.Remediation)
+	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: line.Capture, At: at}
 }

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/pipeline/decide/candidates"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
+	"zlog/internal/pipeline/decide/plan"
 )
 
 func TestFindings_Rule(t *testing.T) {
@@ -177,7 +178,7 @@ func TestAlone_Doubt(t *testing.T) {
 	doubt := func(log string, options ...option) diagnosis.Diagnosis {
 		c := linked(log, options...)
 		c.Kind = finding.Doubt
-		return Alone(c, c.Scope.Nodes)
+		return plan.Alone(One(c, c.Scope.Nodes), c.Scope.Nodes)
 	}
 	text := func(log string) any {
 		d := doubt(log)
@@ -205,7 +206,7 @@ func TestFindings_Unknown(t *testing.T) {
 	preceded := func(log string, options ...option) any {
 		c := linked(log, options...)
 		u := linked("up 0", func(u *finding.Linked) { u.Scope, u.Lines = c.Scope, c.Scope.Of("up") }, asUnknown)
-		d := Findings(&diagnosis.Result{}, c.Scope, list(c), list(u), nil)[0]
+		d := Findings(nil, list(c), list(u), nil)[0].Diagnosis
 		return show(quoted(d), strings.Contains(d.Summary, `also logged "odd thing"`))
 	}
 	elsewhere := " 5; up@r1 5" + logged("odd thing")
@@ -220,8 +221,6 @@ func TestFindings_Unknown(t *testing.T) {
 		{"and gives the steps", stepsOf("failed 0"+logged("no space left"), asUnknown), "List."},
 		{"otherwise it is to be reported", stepsOf(odd, asUnknown), "Report."},
 		{"a similar rule", stepsOf("failed 0"+logged("Unable to load the Widget Catalog file: odd"), asUnknown), "Compare it with that rule."},
-		{"its steps end before a risk", instructions(stepsOfSimilar(testRules(), testRules().Signature("caused"), "")), "List. Compare it with that rule."},
-		{"and before a recipe", instructions(stepsOfSimilar(testRules(), testRules().Signature("units"), "")), "Compare it with that rule."},
 		{"logged elsewhere as a finding began", preceded("failed" + elsewhere), "1 2 true"},
 		{"logged earlier", preceded("failed 5; up@r1 4"), "1 false"},
 		{"logged after it in the same log", preceded("failed 5; up 5"), "1 false"},
@@ -240,7 +239,7 @@ func TestFindings_Checks(t *testing.T) {
 		return all
 	}
 	failed := func(nodes ...string) any {
-		d := One(finding.NewLinked(judge.Checks(candidates.FromChecks(newScope("failed 1 5 1"), outcomes(true, nodes...)))[0]), nil)
+		d := One(finding.NewLinked(judge.Checks(candidates.FromChecks(newScope("failed 1 5 1"), outcomes(true, nodes...)))[0]), nil).Diagnosis
 		return show(d.Summary, quoted(d))
 	}
 	excluded := func(log string, all []evidence.Outcome, options ...option) any {
@@ -298,7 +297,7 @@ func TestFindings_Dials(t *testing.T) {
 		c := linked("failed 0; failed@c2 0", append(options, asRule("quorum"))...)
 		c.Scope.Dials, c.Nodes = traceDials(log), list("c1")
 		c.Best.Evidence = c.Scope.Dials.Facts
-		d := One(c, nil)
+		d := One(c, nil).Diagnosis
 		return show(d.Dial != nil, d.Nodes, d.Headline, placeholderValues(c)("dial.services"))
 	}
 	consequence := causedBy(linked("notice 0"))

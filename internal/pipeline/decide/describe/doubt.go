@@ -10,8 +10,8 @@ import (
 	"zlog/rules"
 )
 
-// describeDoubt says what the lines of an excerpt mean, when they are harmless, and which logs would settle it.
-func describeDoubt(d *diagnosis.Diagnosis, c *finding.Linked) {
+// describeDoubt says what the lines of an excerpt mean, and when they are harmless.
+func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	last := c.LastLine()
 	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, last.Capture)
 	d.Title = m.Title
@@ -26,53 +26,20 @@ func describeDoubt(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if c.Rule != nil {
 		d.Cause += ` It can also be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
 	}
-	steps := m.Steps
-	if len(steps) == 0 && m.Remedy != "" {
-		steps = []diagnosis.Step{{Do: m.Remedy}}
-	}
 	set := c.Scope.Rules
 	isAttempt := set.RetrySettings(c.Signature) != nil || c.Signature.Operation != ""
 	isNotice := c.Rule == nil && !isAttempt && set.InnermostReason(last.Text) == nil
-	if isNotice && len(steps) > 0 { // it says the same however long the log is
-		d.Remediation = steps
-		return
-	}
-	if succeededLater(c) {
+	hasRemedy := len(m.Steps) > 0 || m.Remedy != ""
+	advice.Meaning = m
+	switch {
+	case isNotice && hasRemedy:
+		advice.IsNotice = true
+	case succeededLater(c):
+		advice.Retried = true
 		d.Cause = strings.TrimSpace(d.Cause + " A later line shows that a retry succeeded.")
-		return
-	}
-	if !isNotice {
+	case !isNotice:
 		d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
 	}
-	if len(steps) > 0 {
-		first := steps[0]
-		set.SimplifyReadOnly(&first)
-		if first.ReadOnly { // a look at the system may settle it sooner than a longer log
-			d.Remediation = steps[:1:1]
-		}
-	}
-	d.Remediation = append(d.Remediation, fullLogExportSteps(c.Scope.Node(d.Nodes[0]).Kind)...)
-}
-
-// fullLogExportSteps returns the steps that fetch the complete log of a kind of node.
-func fullLogExportSteps(kind diagnosis.Kind) []diagnosis.Step {
-	export := diagnosis.Step{Do: "Export the full log of the process that logged these lines."}
-	switch kind {
-	case diagnosis.Controller:
-		export = journalStep("Export the full log on each controller.", "ziti-controller")
-	case diagnosis.Router:
-		export = journalStep("Export the router's full log.", "ziti-router")
-	case diagnosis.Tunneler:
-		export.Do = "Export the tunneler's full log."
-	}
-	return []diagnosis.Step{
-		export,
-		{Do: "Copy the files to one directory and analyze them together.", Command: "zlog *.log"},
-	}
-}
-
-func journalStep(do, unit string) diagnosis.Step {
-	return diagnosis.Step{Do: do, Command: "sudo journalctl -u " + unit + ` > "$(hostname).log"`}
 }
 
 // succeededLater reports whether the node that logged the last line of c then logged a success of the same operation.

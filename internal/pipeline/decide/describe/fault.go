@@ -13,7 +13,7 @@ import (
 
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
 // replaces that of the lead, which is about one of the connections.
-func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) bool {
+func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) bool {
 	headline, value := faultHeadline(c)
 	if headline == "" {
 		return false
@@ -38,13 +38,12 @@ func describeFault(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}
 	d.Alternatives = []diagnosis.AlternativeCause{}
-	d.Confirm = []diagnosis.Confirm{}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation, Shows: sharedCauses(c)}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	}
-	d.Remediation = c.Scope.Rules.Steps(steps, value, at)
+	advice.Fault = &finding.Procedure{Steps: steps, Value: value, At: at}
 	d.Defect = nil
 	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
 		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })

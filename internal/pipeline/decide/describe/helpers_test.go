@@ -12,6 +12,7 @@ import (
 	"zlog/internal/model/dial"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 )
@@ -115,7 +116,9 @@ func described(log string, options ...option) diagnosis.Diagnosis {
 }
 
 func describeAll(found ...*finding.Linked) []diagnosis.Diagnosis {
-	return Findings(&diagnosis.Result{Nodes: found[0].Scope.Nodes}, found[0].Scope, found, nil, nil)
+	s := found[0].Scope
+	planner := plan.New(&diagnosis.Result{Nodes: s.Nodes}, s, found, nil)
+	return planner.Findings(Findings(s.Nodes, found, nil, nil))
 }
 
 func resolved(c *finding.Linked) {

@@ -80,7 +80,7 @@ func TestFindings_Fault(t *testing.T) {
 	path := func(node string) any {
 		c := linked("failed 0 | no space left", fault("no-space", node))
 		d := diagnosis.Diagnosis{Dial: &diagnosis.DialIncident{Path: []diagnosis.Hop{{Node: "t1"}, {Node: "r1"}, {Node: "b1"}}}}
-		describeFault(&d, c, nil)
+		describeFault(&d, &finding.Advice{}, c, nil)
 		return each(d.Dial.Path, func(h diagnosis.Hop) any { return h.State == diagnosis.StepFailed })
 	}
 	const two, refused = "failed@r1 0 peer=c1; up 0", "failed 1 3 1 peer=c1 port=1 | connection refused;"

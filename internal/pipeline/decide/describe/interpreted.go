@@ -44,7 +44,7 @@ func (m *Message) Rank() MessageRank {
 }
 
 // Interpreted describes a pasted message that is no finding. Its rank must not be RankUnknown.
-func Interpreted(set *rules.Set, m Message) diagnosis.Diagnosis {
+func Interpreted(m Message) diagnosis.Diagnosis {
 	e := m.Event
 	at := diagnosis.Time{Time: e.Time}
 	d := diagnosis.Diagnosis{
@@ -53,8 +53,7 @@ func Interpreted(set *rules.Set, m Message) diagnosis.Diagnosis {
 		Evidence: []diagnosis.Evidence{
 			{Source: e.Source, Line: e.Line, Node: m.Node, Time: at, Last: at, Text: e.Text, Count: 1},
 		},
-		Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Alternatives: []diagnosis.AlternativeCause{},
-		Explains: []string{}, References: []string{},
+		Alternatives: []diagnosis.AlternativeCause{}, Explains: []string{}, References: []string{},
 	}
 	if m.Meaning == nil {
 		describeCandidates(&d, m.Candidates)
@@ -65,11 +64,6 @@ func Interpreted(set *rules.Set, m Message) diagnosis.Diagnosis {
 	d.Summary = strings.TrimSpace(meaning.Summary + " " + meaning.HarmlessNote)
 	d.Cause, d.Alternatives = rules.SplitCauses(meaning)
 	d.References = append(d.References, meaning.References...)
-	d.Remediation = append(d.Remediation, diagnosis.AskForBranch(meaning.Steps, nil)...)
-	if len(meaning.Steps) == 0 && meaning.Remedy != "" {
-		d.Remediation = append(d.Remediation, diagnosis.Step{Do: meaning.Remedy})
-	}
-	finishSteps(&d, set, nil)
 	switch {
 	case meaning.Signature == nil:
 		d.ID, d.Caveat = meaning.Reason.ID, "The text does not show which program logged this error."
@@ -93,5 +87,4 @@ func describeCandidates(d *diagnosis.Diagnosis, candidates []rules.Candidate) {
 		titles = append(titles, fmt.Sprintf(`"%s" (%s)`, c.Title, c.ID))
 	}
 	d.Summary = "Closest matches: " + strings.Join(titles, ", ") + "."
-	d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Paste the whole line for an exact answer."})
 }

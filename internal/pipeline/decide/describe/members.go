@@ -217,21 +217,3 @@ func describeMargin(s *cluster.Snapshot, past bool, cutOff ...*cluster.Status) s
 	}
 	return count + ", so " + margin + "."
 }
-
-// dropStepsAgainstHealthyMembers deletes the procedure from the first step that would remove or reset a member which
-// the finding does not blame, and whose own log shows it working at the end. While some logs are unmatched, any
-// member without a log may be such a one.
-func dropStepsAgainstHealthyMembers(d *diagnosis.Diagnosis, now *cluster.Snapshot, hasUnmatchedLogs bool) {
-	i := slices.IndexFunc(d.Remediation, func(step diagnosis.Step) bool {
-		isDestructive := step.Impact == diagnosis.ImpactRemove || step.Impact == diagnosis.ImpactReset
-		st := now.Find(step.Member)
-		return isDestructive && st != nil &&
-			(now.IsHealthy(st) && !slices.Contains(d.Nodes, st.Name) || hasUnmatchedLogs && !st.HasLog)
-	})
-	for i > 0 && d.Remediation[i].Recipe != nil && d.Remediation[i-1].Recipe != nil {
-		i--
-	}
-	if i >= 0 {
-		d.Remediation = d.Remediation[:i]
-	}
-}

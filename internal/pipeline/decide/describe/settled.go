@@ -9,12 +9,9 @@ import (
 	"zlog/rules"
 )
 
-// giveBackRecipe has the sentence that tells the reader that zlog can read the output of a step.
-const giveBackRecipe = "recipe-give-output-back"
-
 // describeSettled adds what the output of the ziti CLI shows. The text of a confirmed cause replaces the open causes
 // and their steps.
-func describeSettled(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+func describeSettled(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
 	isTold := false
 	for _, s := range c.Settled {
 		text := c.Scope.Rules.FaultText(s.Fault)
@@ -30,8 +27,8 @@ func describeSettled(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 			isTold = true
 			d.Fault, d.Headline, d.Cause = text.Label(), rules.Fill(text.Headline, value), ""
 			d.Summary, d.Quotation = rules.Fill(text.Summary, value), ""
-			d.Alternatives, d.Confirm = []diagnosis.AlternativeCause{}, []diagnosis.Confirm{}
-			d.Remediation = c.Scope.Rules.Steps(text.Steps.Get(), value, evidenceContext(d, c, nodes))
+			d.Alternatives = []diagnosis.AlternativeCause{}
+			advice.Settled = &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: evidenceContext(d, c, nodes)}
 		}
 		for _, row := range s.Cited[:min(len(s.Cited), maxCitedRows)] {
 			if cited := citeRow(row); !slices.Contains(d.Evidence, cited) {
@@ -48,16 +45,5 @@ const maxCitedRows = 2
 func citeRow(x evidence.Citation) diagnosis.Evidence {
 	return diagnosis.Evidence{
 		Source: x.Source, Line: x.Line, Node: x.Node, Text: x.Text, Count: 1, Signature: "evidence:" + string(x.Kind),
-	}
-}
-
-// offerToReadOutput adds to the first step whose output would decide a cause that zlog can read it.
-func offerToReadOutput(d *diagnosis.Diagnosis, c *finding.Linked) {
-	i := slices.IndexFunc(d.Remediation, func(st diagnosis.Step) bool { return st.AsksList && st.Command != "" })
-	if i < 0 || c.Incident == nil || c.Incident.Fault != nil {
-		return
-	}
-	for _, offer := range standardSteps(d, c, giveBackRecipe) {
-		d.Remediation[i].Do = appendSentence(d.Remediation[i].Do, offer.Do)
 	}
 }

@@ -2,7 +2,6 @@ package describe
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -14,10 +13,10 @@ import (
 	"zlog/rules"
 )
 
-// A question asks about a shared cause of a finding. host is where a step for that cause is run, or "".
+// A question asks about a shared cause of a finding. hosts are where a step for that cause is run, if known.
 type question struct {
 	*finding.Linked
-	host string
+	hosts []string
 }
 
 // A test says when the logs confirm a shared cause, and when they refute it. Either may be nil.
@@ -38,10 +37,10 @@ var tests = map[rules.SharedCause]test{
 }
 
 // sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.
-func sharedCauses(c *finding.Linked) func(rules.SharedCause, string) logic.Truth {
-	return func(cause rules.SharedCause, host string) logic.Truth {
+func sharedCauses(c *finding.Linked) func(rules.SharedCause, []string) logic.Truth {
+	return func(cause rules.SharedCause, hosts []string) logic.Truth {
 		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
-		switch t, q := tests[cause], (question{c, host}); {
+		switch t, q := tests[cause], (question{c, hosts}); {
 		case listed >= 0 && c.Settled[listed].Confirmed:
 			return logic.Yes
 		case listed >= 0:
@@ -73,9 +72,9 @@ func (q question) hasErrorOfPeer() bool {
 	return slices.ContainsFunc(q.Incident.Members[1:], atPeer) || slices.ContainsFunc(q.Lines, isErrorOfHost)
 }
 
-// hosts returns the names in the place of a step, such as "ctrl2 and ctrl3, as root".
-func (q question) hosts() []string {
-	return strings.Split(strings.ReplaceAll(strings.TrimSuffix(q.host, ", as root"), " and ", ", "), ", ")
+// holdsForEachHost reports whether the step has hosts, and all of them pass a test.
+func (q question) holdsForEachHost(passes func(name string) bool) bool {
+	return len(q.hosts) > 0 && generic.Every(q.hosts, passes)
 }
 
 // isListedAsRunning reports whether the finding's member table shows a host as running, by its own log.
@@ -89,14 +88,14 @@ func (q question) isListedAsRunning(name string) bool {
 
 // isHostDown reports whether the log of each host ends with a shutdown.
 func (q question) isHostDown() bool {
-	return generic.Every(q.hosts(), func(name string) bool {
+	return q.holdsForEachHost(func(name string) bool {
 		return !q.isListedAsRunning(name) && q.Scope.History.PeriodsOf(name).Last().State == diagnosis.MemberStopped
 	})
 }
 
 // isHostRunning reports whether each host logged until the last failure, and did not exit afterward.
 func (q question) isHostRunning() bool {
-	return !q.Last.IsZero() && generic.Every(q.hosts(), func(name string) bool {
+	return !q.Last.IsZero() && q.holdsForEachHost(func(name string) bool {
 		periods := q.Scope.History.PeriodsOf(name)
 		loggedOn := periods.At(q.Last.Add(-event.Nearby)).IsProven() && q.Last.Sub(q.From.Time) > event.Nearby
 		return loggedOn && periods.Last().State == diagnosis.MemberRunning || q.isListedAsRunning(name)

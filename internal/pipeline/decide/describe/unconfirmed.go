@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
@@ -18,10 +17,7 @@ type uncertainty struct {
 	check         string // the step that settles it, if the rule has none
 }
 
-const (
-	showCommand   = "zlog rules show "
-	checkFullLogs = "Confirm the diagnosis by running zlog on the full logs from that time."
-)
+const checkFullLogs = "Confirm the diagnosis by running zlog on the full logs from that time."
 
 // uncertaintyOf returns what is open about a finding, or nil if it is confirmed or offers no diagnosis.
 func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
@@ -97,71 +93,4 @@ func qualifyUnconfirmed(d *diagnosis.Diagnosis, c *finding.Linked) {
 func (u *uncertainty) enclose(headline string) string {
 	claim := strings.TrimPrefix(headline, "Resolved: ")
 	return strings.TrimSuffix(headline, claim) + u.before + claim + u.after
-}
-
-// putConfirmationFirst makes the plan of an unconfirmed, current incident begin with a step that confirms it.
-func putConfirmationFirst(d *diagnosis.Diagnosis, c *finding.Linked) {
-	open := uncertaintyOf(d, c)
-	if open == nil || d.Past() || c.Origin != nil {
-		return
-	}
-	hasOwnSteps := len(d.Remediation) > 0 && d.Defect == nil // those of a bug presume it
-	if hasOwnSteps && withPurpose(diagnosis.ToCheck, diagnosis.ToInvestigate)(d.Remediation[0]) {
-		return
-	}
-	first := diagnosis.Step{Do: open.check, Purpose: diagnosis.ToCheck}
-	if len(d.Confirm) > 0 {
-		first.Do = "Confirm the diagnosis (expected: " + strings.TrimSuffix(d.Confirm[0].Expect, ".") + ")."
-		first.Command = d.Confirm[0].Command
-	}
-	d.Remediation = slices.Insert(d.Remediation, 0, first)
-}
-
-// deferDestructiveSteps makes each destructive repair of an unconfirmed finding conditional, and replaces its commands
-// by the one that shows them. addKnown adds to a reference to a recipe the flags that are known.
-func deferDestructiveSteps(d *diagnosis.Diagnosis, c *finding.Linked, addKnown func(diagnosis.Step) diagnosis.Step) {
-	if uncertaintyOf(d, c) == nil {
-		return
-	}
-	d.Remediation = diagnosis.ReplaceRecipes(d.Remediation, func(ref *diagnosis.Step, recipe []diagnosis.Step) bool {
-		*ref = addKnown(*ref)
-		ref.Risky = slices.ContainsFunc(recipe, isDestructive)
-		return ref.Risky
-	})
-	for i := range d.Remediation {
-		st := &d.Remediation[i]
-		isReference := strings.HasPrefix(st.Command, showCommand)
-		refersToRisk := isReference && st.Danger != "" && !st.Purpose.Looks()
-		if !isDestructive(*st) && !refersToRisk {
-			continue
-		}
-		if strings.HasPrefix(st.Do, "If ") {
-			st.Do = "and " + diagnosis.LowerFirstWord(st.Do)
-		}
-		st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)
-		if st.Command != "" && !st.ReadOnly && !isReference {
-			st.Do = appendSentence(st.Do, "The rule has the command.")
-			st.Command = showCommand + sourceOfRepair(d, c)
-		}
-	}
-}
-
-func isDestructive(st diagnosis.Step) bool {
-	return st.Risky || st.Impact == diagnosis.ImpactReset || st.Impact == diagnosis.ImpactRemove
-}
-
-// sourceOfRepair returns the ID of the rule from which a finding has its destructive steps.
-func sourceOfRepair(d *diagnosis.Diagnosis, c *finding.Linked) string {
-	destroys := func(steps []rules.RemediationStep) bool {
-		return slices.ContainsFunc(c.Scope.Rules.ExpandSteps(steps), isDestructive)
-	}
-	for _, sig := range []*rules.Signature{c.Bugs.Confirmed, c.Signature} {
-		if d.Fault == "" && sig != nil && destroys(sig.Steps.Get()) {
-			return sig.ID
-		}
-	}
-	if c.Reason != nil && destroys(c.Reason.Steps.Get()) {
-		return c.Reason.ID
-	}
-	return d.Label()
 }

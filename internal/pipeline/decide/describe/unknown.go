@@ -13,7 +13,7 @@ import (
 )
 
 // describeUnknown describes a message that no rule matches, in the log's own words.
-func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+func describeUnknown(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
 	set := c.Scope.Rules
 	g := c.Unknown
 	e := finding.Parse(g.Text)
@@ -60,32 +60,16 @@ func describeUnknown(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	}
 	if m := set.DescribeUnknown(e, g.Text, program); m != nil {
 		sentences = append(sentences, m.Summary)
-		d.Remediation = append(d.Remediation, m.Steps...)
+		advice.Meaning = m
 		d.Cause, d.Alternatives = rules.SplitCauses(m)
 	} else if sig := set.SimilarSignature(g.Text, program); sig != nil {
 		sentences = append(sentences,
 			fmt.Sprintf(`No rule matches it, but it is similar to "%s" (%s).`, sig.Title, sig.ID))
-		d.Remediation = append(d.Remediation, stepsOfSimilar(set, sig, g.Text)...)
+		advice.Similar = sig
 	} else {
 		sentences = append(sentences, "This error does not match a known problem.")
 	}
 	d.Summary = strings.Join(sentences, " ")
-	if len(d.Remediation) == 0 || len(d.Alternatives) > 1 { // otherwise the error has one remedy
-		d.Remediation = append(d.Remediation, set.UnknownErrorSteps(program)...)
-	}
-}
-
-// stepsOfSimilar returns the first steps of a rule that may not apply, up to one that has a risk, and then a pointer.
-func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []diagnosis.Step) {
-	const maxSteps = 3
-	for _, st := range set.Describe(sig, nil, rules.LineContext{Text: text}, func(string) string { return "" }).Steps {
-		hasRisk := st.Danger != "" || st.Recipe != nil || st.Impact != ""
-		if hasRisk || len(steps) == maxSteps {
-			break
-		}
-		steps = append(steps, st)
-	}
-	return append(steps, diagnosis.Step{Do: "Compare it with that rule.", Command: "zlog rules show " + sig.ID})
 }
 
 // addPrecedingUnknown quotes the unknown warning or error that was first logged just before a signature's finding

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -17,7 +18,7 @@ import (
 func inferredValues(c *finding.Linked) rules.ValueFunc {
 	return func(name string) string {
 		if name == "time" {
-			return journalTime(c.From.Add(-time.Minute))
+			return event.JournalTime(c.From.Add(-time.Minute))
 		}
 		if c.Incident == nil {
 			return ""
@@ -80,4 +81,18 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
 		Shows: sharedCauses(c),
 	}
+}
+
+// commonInstallation returns the installation type of the named nodes, or "" unless it is the same for all.
+func commonInstallation(nodes []diagnosis.Node, names ...string) string {
+	var types []string
+	for i := range nodes {
+		if slices.Contains(names, nodes[i].Name) {
+			types = append(types, nodes[i].Installation)
+		}
+	}
+	if types = slices.Compact(types); len(types) != 1 {
+		return ""
+	}
+	return types[0]
 }

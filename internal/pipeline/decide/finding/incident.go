@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/base/table"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -177,3 +178,6 @@ type Schedule struct {
 	Count        int
 	Every, Lasts time.Duration
 }
+
+// Interval says how often the failure comes, as precisely as its lines can show.
+func (s *Schedule) Interval() string { return textutil.Duration(s.Every.Round(5 * time.Minute)) }

@@ -59,3 +59,15 @@ func (c *Linked) Outline() *diagnosis.Diagnosis {
 	}
 	return d
 }
+
+// IsConsequenceOf reports whether c follows from cause, in at most maxDepth links.
+func (c *Linked) IsConsequenceOf(cause *Linked, maxDepth int) bool {
+	origin := c.Origin
+	for range maxDepth {
+		if origin == nil || origin == cause {
+			break
+		}
+		origin = origin.Origin
+	}
+	return origin == cause
+}

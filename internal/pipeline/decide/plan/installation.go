@@ -1,4 +1,4 @@
-package describe
+package plan
 
 import (
 	"path"
@@ -51,26 +51,13 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 	return a
 }
 
-// commonInstallation returns the installation type of the named nodes, or "" unless it is the same for all.
-func commonInstallation(nodes []diagnosis.Node, names ...string) string {
-	var types []string
-	for i := range nodes {
-		if slices.Contains(names, nodes[i].Name) {
-			types = append(types, nodes[i].Installation)
-		}
-	}
-	if types = slices.Compact(types); len(types) != 1 {
-		return ""
-	}
-	return types[0]
-}
-
-// adapt adapts the steps and the confirmation commands of a finding.
-func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
+// adaptToInstallations adapts the steps and the confirmation commands.
+func (d *draft) adaptToInstallations() {
+	a := d.adapter
 	d.Remediation = a.adaptSteps(d.Remediation, d.Nodes)
 	for i := range d.Confirm {
 		c := &d.Confirm[i]
-		home, version := a.targetInstallation(c.Command, "", d.Nodes)
+		home, version := a.targetInstallation(c.Command, diagnosis.RunOn{}, d.Nodes)
 		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
 		c.Command = st.Command
 		c.Script = ""
@@ -78,12 +65,22 @@ func (a *stepAdapter) adapt(d *diagnosis.Diagnosis) {
 	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 }
 
+func (d *draft) separateHostVariables() { d.set.SeparateHostVariables(d.Remediation) }
+
+// simplifyCommands simplifies the read-only commands. No command can be adapted afterward.
+func (d *draft) simplifyCommands() {
+	d.set.SimplifySteps(d.Remediation)
+	for i := range d.Remediation {
+		d.Remediation[i].Script = ""
+	}
+}
+
 // adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
 // whose adapted command duplicates another step's. A procedure that cannot be given in full is withheld.
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for i, original := range all {
-		home, version := a.targetInstallation(commandsOnHost(original, all), original.Machine, about)
+		home, version := a.targetInstallation(commandsOnHost(original, all), original.RunOn, about)
 		if a.isLeftCrashed(original, all[:i]) {
 			original = home.ForCrashed(original)
 		}
@@ -110,7 +107,7 @@ func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about 
 		if !strings.Contains(st.Command, "ziti agent ") {
 			return false
 		}
-		home, _ := a.targetInstallation(commandsOnHost(st, all), st.Machine, about)
+		home, _ := a.targetInstallation(commandsOnHost(st, all), st.RunOn, about)
 		return home.ID() == ""
 	})
 }
@@ -119,19 +116,19 @@ func (a *stepAdapter) hasAgentOfUnknownInstallation(all []diagnosis.Step, about 
 func (a *stepAdapter) isLeftCrashed(st diagnosis.Step, earlier []diagnosis.Step) bool {
 	mayStop := func(o diagnosis.Step) bool { return o.Impact != "" || strings.Contains(o.Script, "@stop ") }
 	return st.Recipe == nil && !slices.ContainsFunc(earlier, mayStop) &&
-		slices.ContainsFunc(a.crashed, func(name string) bool { return hostStartsWithNode(st.Machine, name) })
+		slices.ContainsFunc(a.crashed, st.RunOn.StartsWith)
 }
 
 // commandsOnHost returns the command of a step, and the others that its recipe runs on the same host. One command alone
 // may not show which component runs there.
 func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
-	host, _, _ := strings.Cut(st.Machine, ", ")
+	host := st.RunOn.Place
 	if st.Recipe == nil || host == "" {
 		return st.Command
 	}
 	var commands []string
 	for _, other := range all {
-		if other.Recipe != nil && *other.Recipe == *st.Recipe && strings.HasPrefix(other.Machine+", ", host+", ") {
+		if other.Recipe != nil && *other.Recipe == *st.Recipe && other.RunOn.Place == host {
 			commands = append(commands, other.Command)
 		}
 	}
@@ -192,11 +189,13 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *histo
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
 // assumed to be installed like the others, provided that the others all agree.
-func (a *stepAdapter) targetInstallation(command, machine string, about []string) (rules.DetectedInstallation, string) {
-	kind, one := a.detector.StepTargetKind(command, machine)
+func (a *stepAdapter) targetInstallation(
+	command string, on diagnosis.RunOn, about []string,
+) (rules.DetectedInstallation, string) {
+	kind, one := a.detector.StepTargetKind(command, on.String())
 	var same, meant []diagnosis.Node
 	for _, n := range a.nodes {
-		if hostStartsWithNode(machine, n.Name) {
+		if on.StartsWith(n.Name) {
 			return a.installations[n.Name], n.Version
 		}
 		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
@@ -207,13 +206,13 @@ func (a *stepAdapter) targetInstallation(command, machine string, about []string
 			meant = append(meant, n)
 		}
 	}
+	isOnlyWindows := len(a.nodes) == 1 && a.nodes[0].Installation == "windows"
 	switch {
 	case len(meant) == 1:
 		return a.installations[meant[0].Name], meant[0].Version
 	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
 		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
-	case machine == "" && len(a.nodes) == 1 && a.nodes[0].Installation == "windows" &&
-		strings.HasPrefix(command, "ziti "):
+	case on.Place == "" && isOnlyWindows && strings.HasPrefix(command, "ziti "):
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	}
 	return rules.DetectedInstallation{}, ""
@@ -226,11 +225,4 @@ func (a *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
 		}
 	}
 	return n
-}
-
-// hostStartsWithNode reports whether a step's host description, such as "on ctrl1, as root", starts with the node's
-// name.
-func hostStartsWithNode(machine, node string) bool {
-	rest, begins := strings.CutPrefix(strings.TrimPrefix(machine, "on "), node)
-	return begins && (rest == "" || strings.IndexByte(" ,", rest[0]) >= 0)
 }

@@ -1,4 +1,4 @@
-package describe
+package plan
 
 import (
 	"cmp"
@@ -12,6 +12,19 @@ import (
 
 // recipePointer matches a reference to a recipe, and whether it has flags already.
 var recipePointer = textutil.LazyRegexp(`zlog rules show (recipe-[\w-]+)( --)?`)
+
+// askForBranch replaces a long recipe that has branches for several versions or installations by a reference to it.
+func (d *draft) askForBranch() {
+	d.Remediation = diagnosis.AskForBranch(d.Remediation, d.addKnownFlags)
+}
+
+// addKnownFlags completes a reference to a recipe, if the installations have been detected.
+func (d *draft) addKnownFlags(reference diagnosis.Step) diagnosis.Step {
+	if d.adapter == nil {
+		return reference
+	}
+	return d.adapter.addContextToPointers(reference, d.Nodes)
+}
 
 // addContextToPointers passes what the logs show to the recipes that a step refers to. about are the finding's nodes.
 func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) diagnosis.Step {

@@ -1,10 +1,11 @@
-package describe
+package plan
 
 import (
 	"cmp"
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
@@ -19,8 +20,9 @@ func isProcedure(steps []diagnosis.Step) bool {
 // because they may have stopped something that only the later ones start again.
 func withhold(before []diagnosis.Step, missing diagnosis.Step, home rules.DetectedInstallation) []diagnosis.Step {
 	notice := missing
-	notice.Do = appendSentence(missing.Do, "zlog has no command for this step in this installation ("+home.ID()+
-		"), so it omits the remaining steps. See OpenZiti's documentation: "+rules.DocumentationURL)
+	notice.Do = textutil.AppendSentence(missing.Do,
+		"zlog has no command for this step in this installation ("+home.ID()+
+			"), so it omits the remaining steps. See OpenZiti's documentation: "+rules.DocumentationURL)
 	if recipe := missing.Recipe; recipe != nil {
 		for len(before) > 0 && before[len(before)-1].Recipe != nil && *before[len(before)-1].Recipe == *recipe {
 			before = before[:len(before)-1]
@@ -30,7 +32,7 @@ func withhold(before []diagnosis.Step, missing diagnosis.Step, home rules.Detect
 			notice = before[last] // it introduces the recipe
 			before = before[:last]
 		}
-		notice.Do = appendSentence(strings.TrimSuffix(notice.Do, ":"),
+		notice.Do = textutil.AppendSentence(strings.TrimSuffix(notice.Do, ":"),
 			"zlog has no complete procedure for this installation ("+home.ID()+
 				"). Follow OpenZiti's documentation: "+rules.DocumentationURL)
 	}

@@ -1,14 +1,12 @@
-package describe
+package plan
 
 import (
 	"strings"
 	"testing"
 
-	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 	"zlog/internal/pipeline/logtest"
-	"zlog/rules"
 )
 
 type step = diagnosis.Step
@@ -34,7 +32,9 @@ func TestAdaptSteps(t *testing.T) {
 			return show(do, s.Command, map[bool]string{true: "(withheld)"}[withheld])
 		})
 	}
-	restartOn := func(machine string) step { return step{Command: "ctl restart", Machine: machine} }
+	restartOn := func(machine string) step {
+		return step{Command: "ctl restart", Machine: machine, RunOn: runOn(machine)}
+	}
 	recipe, other := &diagnosis.Recipe{Title: "Reset"}, &diagnosis.Recipe{Title: "Other"}
 	wipe, stop, reset := step{Do: "Wipe.", Command: "ctl wipe"}, step{Do: "Stop.", Recipe: recipe}, step{Command: "ctl wipe", Recipe: recipe}
 	const pointer = "zlog rules show recipe-restart"
@@ -51,8 +51,8 @@ func TestAdaptSteps(t *testing.T) {
 		{"a procedure ends there", commands(docker, wipe, step{Impact: diagnosis.ImpactStop}), "[Wipe. (withheld)]"},
 		{"a recipe is withheld whole", commands(docker, step{Do: "Look.", Recipe: other}, stop, reset), "[Look. Reset. (withheld)]"},
 		{"with its introduction", commands(docker, step{Do: "Start over:"}, stop, reset), "[Start over. (withheld)]"},
-		{"the commands of one recipe on one host", commandsOnHost(step{Machine: "h", Recipe: recipe}, []step{{Command: "a", Machine: "h, as root", Recipe: recipe},
-			{Command: "b", Machine: "h2", Recipe: recipe}, {Command: "c", Machine: "h", Recipe: other}, {Command: "d", Machine: "h"}}), "a"},
+		{"the commands of one recipe on one host", commandsOnHost(step{RunOn: runOn("h"), Recipe: recipe}, []step{{Command: "a", RunOn: runOn("h, as root"), Recipe: recipe},
+			{Command: "b", RunOn: runOn("h2"), Recipe: recipe}, {Command: "c", RunOn: runOn("h"), Recipe: other}, {Command: "d", RunOn: runOn("h")}}), "a"},
 		{"a pointer passes on what its targets show", commands(docker+"; up@r1 0 version=v1.1.0", step{Command: pointer}), list(pointer + " --installation docker")},
 		{"with an impact, the member too", commands(docker, step{Command: pointer, Impact: diagnosis.ImpactReset}), list(pointer + " --node c1 --installation docker")},
 		{"the step's own member", commands(mixed, step{Command: pointer, Impact: diagnosis.ImpactReset, Member: "c10"}), list(pointer + " --node c10")},
@@ -60,19 +60,18 @@ func TestAdaptSteps(t *testing.T) {
 		{"a pointer with flags is kept", commands(docker, step{Do: pointer + " --node x"}), list(pointer + " --node x")},
 		{"Raft messages mark a cluster", newAdapter(docker + "; wrapper 2; up 3").installations["c1"].Clustered, true},
 		{"others do not", newAdapter(docker).installations["c1"].Clustered, false},
-		{"a common installation", commonInstallation(newAdapter(mixed).nodes, "c1"), "docker"},
-		{"none in common", commonInstallation(newAdapter(mixed).nodes, "c1", "c10"), ""},
 	})
 }
 
-func TestFinishSteps_NamesHosts(t *testing.T) {
+func TestNameHosts(t *testing.T) {
 	host := func(log string, machines ...string) any {
 		c := linked(log)
-		d := diagnosis.Diagnosis{Nodes: c.Nodes}
+		d := draft{Planner: &Planner{set: testRules(), nodes: c.Scope.Nodes}}
+		d.Nodes = c.Nodes
 		for _, m := range machines {
-			d.Remediation = append(d.Remediation, step{Machine: m})
+			d.Remediation = append(d.Remediation, step{RunOn: runOn(m)})
 		}
-		finishSteps(&d, testRules(), c.Scope.Nodes)
+		d.nameHosts()
 		return d.Remediation[0].Machine
 	}
 	const one, two, affected = "failed 0; up@r1 0", "failed 0; failed@c2 0", "the affected host, as root"
@@ -104,11 +103,6 @@ func TestSteps_ClusterState(t *testing.T) {
 	}
 	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
 	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "working@c3 900s")...))
-	assumed := func(text, installation string) any {
-		c := linked("failed 0", asRule("plain"), withHistory("started@c1 0s id=c1", "storage-opened@c1 1s"))
-		c.Scope.History.Matches[1].Text, c.Scope.Nodes[0].Installation = text, installation
-		return One(c, c.Scope.Nodes).Remediation[0].Command
-	}
 	const rejoined, removed = "blank@c2 59s; log-short@c2 60s last=0; applied@c2 60s index=1 type=Create", "members-changed@c1 60s member=c2 command=RemoveServer"
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
@@ -123,25 +117,14 @@ func TestSteps_ClusterState(t *testing.T) {
 		{"writes before the join", value("joiner.earlier-writes", "applied@c2 1s index=1 type=Create", "applied@c2 9s index=2 type=Update"), "1 write (1 Create)"},
 		{"one stopped voter", value("stopped-voters", "stopped@c2 50s"), "c2"},
 		{"two", value("stopped-voters", "stopped@c2 50s", "stopped@c3 50s"), "each of c2 and c3"},
-		{"a data directory implies the default installation", assumed("dbPath=/data/a.db", ""), "docker restart"},
-		{"unless a log shows another", assumed("dbPath=/data/a.db", "package"), "ctl restart"},
-		{"no data directory", assumed("", ""), "ctl restart"},
 	})
 }
 
-func TestSteps_VersionsAndValues(t *testing.T) {
+func TestSteps_Versions(t *testing.T) {
 	fitted := func(log string) any {
 		c := linked(log)
 		steps := []step{{Do: "old", Versions: "<2.0.0"}, {Do: "new", Versions: ">=2.0.0", Recipe: &diagnosis.Recipe{}}}
 		return each(fitNodeVersion(steps, c.Scope, c.Nodes[0]), func(s step) any { return s.Do + s.Versions })
-	}
-	inferred := func(name, log string) any {
-		c := linked(log, incident())
-		c.Incident.Services = entities("s8", "s9")
-		return inferredValues(c)(name)
-	}
-	answered := func(log string, options ...option) any {
-		return sharedCauses(linked(log, options...))(rules.PeerErrorUnknown, "") == logic.No
 	}
 	check(t, []row{
 		{"an old controller", fitted("failed 0 version=v1.6.0"), "[old<2.0.0]"},
@@ -149,15 +132,6 @@ func TestSteps_VersionsAndValues(t *testing.T) {
 		{"an unknown version", fitted("failed 0"), "[old<2.0.0 new>=2.0.0]"},
 		{"a router's version does not count", fitted("failed@r1 0 version=v2.0.0"), "[old<2.0.0 new>=2.0.0]"},
 		{"each node has its versions", len(possibleVersions(linked("failed 0; failed@c2 0"))), 2},
-		{"the time", inferred("time", "failed 5"), "2026-11-22 19:04 UTC"},
-		{"the lead's service", inferred("service", "failed 0 peer=s1"), "s1"},
-		{"or any affected one", inferred("service", "failed 0"), "s8"},
-		{"the only router", inferred("router", "failed 0 peer=r1"), "r1"},
-		{"not one of two", inferred("router", "failed 0 peer=r1; failed 0 peer=r2"), ""},
-		{"the only address", inferred("host", "failed 0 1 1 peer=r1 port=1; failed 2 peer=r2"), "r1"},
-		{"the peer logged its error", answered("failed 0 peer=r1; notice@r1 0", incident("notice")), true},
-		{"or the host did", answered("failed 0 at=host error=x", incident()), true},
-		{"a symptom is no reason", answered("failed 0 peer=r1 at=host; vague@r1 0", incident("vague")), false},
 	})
 }
 
@@ -169,7 +143,7 @@ func TestDetectInstallations_Wrappers(t *testing.T) {
 		for _, s := range all {
 			h.Plan.Pieces = append(h.Plan.Pieces, &streams.Piece{Stream: s, Key: streams.Key{Source: "c1.log"}})
 		}
-		describeAll(c)
+		New(&diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope, list(c), nil)
 		return c.Scope.Nodes[0].Installation
 	}
 	docker := diagnosis.Stream{Wrapper: "docker"}
@@ -192,4 +166,11 @@ func TestSteps_SpareHealthyMembers(t *testing.T) {
 			t.Errorf("%+v: %d steps remain", c, len(d.Remediation))
 		}
 	}
+}
+
+func TestStepsOfSimilar(t *testing.T) {
+	check(t, []row{
+		{"its steps end before a risk", instructions(stepsOfSimilar(testRules(), testRules().Signature("caused"), "")), "List. Compare it with that rule."},
+		{"and before a recipe", instructions(stepsOfSimilar(testRules(), testRules().Signature("units"), "")), "Compare it with that rule."},
+	})
 }

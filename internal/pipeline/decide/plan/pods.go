@@ -1,4 +1,4 @@
-package analysis
+package plan
 
 import (
 	"cmp"
@@ -11,34 +11,34 @@ import (
 )
 
 // fillPodNames completes the commands in the result with the names of the pods that "zlog collect" read.
-func (o *Outcome) fillPodNames() {
+func (in *Collected) fillPodNames() {
 	var all []evidence.Pod
-	for _, s := range o.Result.Sources {
-		if pod, ok := o.Evidence.PodOf(s.Name); ok && !slices.Contains(all, pod) {
+	for _, s := range in.Result.Sources {
+		if pod, ok := in.Evidence.PodOf(s.Name); ok && !slices.Contains(all, pod) {
 			all = append(all, pod)
 		}
 	}
 	if len(all) == 0 {
 		return
 	}
-	for i, d := range o.Result.Inconclusive {
+	for i, d := range in.Result.Inconclusive {
 		if len(d.Evidence) == 0 || d.Unmatched {
 			continue
 		}
-		if pod, ok := o.Evidence.PodOf(d.Evidence[0].Source); ok { // the steps would export a journal
-			o.Result.Inconclusive[i].Remediation = []diagnosis.Step{{
+		if pod, ok := in.Evidence.PodOf(d.Evidence[0].Source); ok { // the steps would export a journal
+			in.Result.Inconclusive[i].Remediation = []diagnosis.Step{{
 				Do:      "Collect a longer period.",
 				Command: fillVariables("zlog collect --kube -n <namespace> --since 7d", pod),
 			}}
 		}
 	}
-	for _, d := range slices.Concat(o.Result.Diagnoses, o.Result.Inconclusive) {
-		pod, ok := o.citedPod(&d)
+	for _, d := range slices.Concat(in.Result.Diagnoses, in.Result.Inconclusive) {
+		pod, ok := in.citedPod(&d)
 		if ok {
-			o.adaptUnidentifiedProgram(&d, pod)
+			in.adaptUnidentifiedProgram(&d, pod)
 		}
 		// Other findings have steps for other nodes too, but Kubernetes' own messages concern only their pod.
-		if sig := o.Rules.Signature(d.ID); sig == nil || sig.Program != "deployment" {
+		if sig := in.Rules.Signature(d.ID); sig == nil || sig.Program != "deployment" {
 			pod = evidence.Pod{}
 		}
 		complete := func(command string) string { return fillNamespace(fillVariables(command, pod), all) }
@@ -52,13 +52,13 @@ func (o *Outcome) fillPodNames() {
 }
 
 // fillFromCommands completes the steps of each finding with the namespace and pod of the command that printed it.
-func (o *Outcome) fillFromCommands() {
-	for _, d := range o.Result.Diagnoses {
+func (in *Collected) fillFromCommands() {
+	for _, d := range in.Result.Diagnoses {
 		if len(d.Evidence) == 0 {
 			continue
 		}
 		cited := d.Evidence[0]
-		for _, c := range o.commands[cited.Source] {
+		for _, c := range in.Commands[cited.Source] {
 			if c.Line >= cited.Line || cited.Line > c.End {
 				continue
 			}
@@ -70,13 +70,13 @@ func (o *Outcome) fillFromCommands() {
 }
 
 // adaptUnidentifiedProgram rewrites the steps for a pod whose log, such as a lone panic, does not show that it is one.
-func (o *Outcome) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.Pod) {
+func (in *Collected) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.Pod) {
 	node := d.Evidence[0].Node
 	unidentified := func(n diagnosis.Node) bool { return n.Name == node && n.Installation == "" }
-	if !slices.ContainsFunc(o.Result.Nodes, unidentified) {
+	if !slices.ContainsFunc(in.Result.Nodes, unidentified) {
 		return
 	}
-	installation := o.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name)
+	installation := in.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name)
 	for i, st := range d.Remediation {
 		if st.Machine == "" || st.Machine == node {
 			d.Remediation[i].Command, _ = installation.Command(st.Command, "")
@@ -85,9 +85,9 @@ func (o *Outcome) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod evidence.
 }
 
 // citedPod returns the pod from which all evidence of a finding was collected, and whether there is one.
-func (o *Outcome) citedPod(d *diagnosis.Diagnosis) (pod evidence.Pod, ok bool) {
+func (in *Collected) citedPod(d *diagnosis.Diagnosis) (pod evidence.Pod, ok bool) {
 	for _, e := range d.Evidence {
-		cited, found := o.Evidence.PodOf(e.Source)
+		cited, found := in.Evidence.PodOf(e.Source)
 		if !found || ok && cited != pod {
 			return evidence.Pod{}, false
 		}

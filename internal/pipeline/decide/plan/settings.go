@@ -1,25 +1,20 @@
-package analysis
+package plan
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 )
 
-// FillCollectedValues completes the commands in the result with the names and paths in evidence files and in pasted
-// commands. Redaction knows only the names in the logs, so it must not be called for a result that will be shared.
-func (o *Outcome) FillCollectedValues() {
-	o.fillFromCommands()
-	o.fillPodNames()
-	for i := range o.Result.Diagnoses {
-		d := &o.Result.Diagnoses[i]
+// fillPaths completes the commands with the paths in the configuration of the node on which each is run.
+func (in *Collected) fillPaths() {
+	for i := range in.Result.Diagnoses {
+		d := &in.Result.Diagnoses[i]
 		for k := range d.Remediation {
-			if node := o.configuredNode(d, &d.Remediation[k]); node != nil {
+			if node := in.configuredNode(d, &d.Remediation[k]); node != nil {
 				d.Remediation[k].Command = fillSettings(d.Remediation[k].Command, node.Paths())
 			}
 		}
@@ -27,14 +22,15 @@ func (o *Outcome) FillCollectedValues() {
 }
 
 // configuredNode returns the one node on which a step is run, if its configuration was provided.
-func (o *Outcome) configuredNode(d *diagnosis.Diagnosis, st *diagnosis.Step) *evidence.Node {
-	name, _, _ := strings.Cut(st.Machine, ", ")
-	if len(d.Nodes) == 1 && len(o.Result.Nodes) <= 1 {
-		name = cmp.Or(name, d.Nodes[0])
+func (in *Collected) configuredNode(d *diagnosis.Diagnosis, st *diagnosis.Step) *evidence.Node {
+	name := st.RunOn.Place
+	hasOneNode := len(d.Nodes) == 1 && len(in.Result.Nodes) <= 1
+	if hasOneNode && st.Machine == "" {
+		name = d.Nodes[0]
 	}
-	i := slices.IndexFunc(o.Evidence.Nodes, func(n *evidence.Node) bool { return n.Name == name })
+	i := slices.IndexFunc(in.Evidence.Nodes, func(n *evidence.Node) bool { return n.Name == name })
 	if i >= 0 && name != "" {
-		return o.Evidence.Nodes[i]
+		return in.Evidence.Nodes[i]
 	}
 	return nil
 }

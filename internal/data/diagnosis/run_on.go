@@ -1,0 +1,26 @@
+package diagnosis
+
+import "strings"
+
+// RunOn is where a step is performed. Step.Machine is rendered from it.
+type RunOn struct {
+	Place  string   // one host or several, as the reader sees them: "ctrl2 and ctrl3", "the leader"
+	Hosts  []string // each host in Place: the name of a node, or else a rule's words for it
+	Manner string   // such as "as root"; may be empty
+}
+
+// String returns the place and the manner: "ctrl2 and ctrl3, as root".
+func (on RunOn) String() string {
+	if on.Place == "" || on.Manner == "" {
+		return on.Place + on.Manner
+	}
+	return on.Place + ", " + on.Manner
+}
+
+// StartsWith reports whether the first host is a node. A rule may put words around its name: "on ctrl1 or a peer".
+func (on RunOn) StartsWith(node string) bool {
+	return len(on.Hosts) > 0 && strings.HasPrefix(strings.TrimPrefix(on.Hosts[0], "on ")+" ", node+" ")
+}
+
+// SetRunOn sets where the step is performed.
+func (s *Step) SetRunOn(on RunOn) { s.RunOn, s.Machine = on, on.String() }

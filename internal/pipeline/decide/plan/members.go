@@ -1,0 +1,69 @@
+package plan
+
+import (
+	"slices"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/cluster"
+	"zlog/internal/model/history"
+)
+
+// fitMembers fits the steps that stop, remove or reset a member to the state of the cluster.
+func (d *draft) fitMembers() {
+	c, h := d.Finding, d.Finding.Scope.History
+	if h == nil {
+		return
+	}
+	d.wasReset[c] = dropCompletedSteps(&d.Diagnosis, h, d.wasReset[c.Origin]) // causes precede their consequences
+	dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
+	warnOfQuorumRisk(&d.Diagnosis, h)
+}
+
+// dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
+// procedure if a member was reset and that resolved the finding. It reports the latter. causeWasReset is that result
+// for the finding's cause.
+func dropCompletedSteps(d *diagnosis.Diagnosis, h *history.History, causeWasReset bool) bool {
+	resets := causeWasReset || slices.ContainsFunc(d.Remediation, func(step diagnosis.Step) bool {
+		return step.Impact == diagnosis.ImpactReset
+	})
+	if resets && d.Status == diagnosis.Resolved && h.JoinedEmptyAt(d.Until.Time) {
+		d.Remediation = []diagnosis.Step{}
+		return true
+	}
+	d.Remediation = slices.DeleteFunc(d.Remediation, func(step diagnosis.Step) bool {
+		return step.Impact == diagnosis.ImpactRemove && step.Member != "" && h.IsRemoved(step.Member)
+	})
+	return false
+}
+
+// warnOfQuorumRisk adds to each step that stops, removes or resets a member what that means for quorum.
+func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *history.History) {
+	for i, warning := range h.QuorumRisks(d.Remediation, d.Nodes) {
+		if warning != "" {
+			d.Remediation[i].Danger = textutil.AppendSentence(d.Remediation[i].Danger, warning)
+		}
+	}
+}
+
+// dropStepsAgainstHealthyMembers deletes the procedure from the first step that would remove or reset a member which
+// the finding does not blame, and whose own log shows it working at the end. While some logs are unmatched, any
+// member without a log may be such a one.
+func dropStepsAgainstHealthyMembers(d *diagnosis.Diagnosis, now *cluster.Snapshot, hasUnmatchedLogs bool) {
+	i := slices.IndexFunc(d.Remediation, func(step diagnosis.Step) bool {
+		isDestructive := step.Impact == diagnosis.ImpactRemove || step.Impact == diagnosis.ImpactReset
+		st := now.Find(step.Member)
+		if !isDestructive || st == nil {
+			return false
+		}
+		isBystander := now.IsHealthy(st) && !slices.Contains(d.Nodes, st.Name)
+		mayBeHealthy := hasUnmatchedLogs && !st.HasLog
+		return isBystander || mayBeHealthy
+	})
+	for i > 0 && d.Remediation[i].Recipe != nil && d.Remediation[i-1].Recipe != nil {
+		i--
+	}
+	if i >= 0 {
+		d.Remediation = d.Remediation[:i]
+	}
+}

@@ -1,0 +1,138 @@
+// Package plan gives each described finding its steps. Package rules expands the steps of one rule; only this package
+// combines and edits them for a finding, in the order of the list in this file. private.go has the values that a
+// command fills in afterward.
+package plan
+
+import (
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/evidence"
+	"zlog/internal/model/history"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A depth says how much of the list a plan goes through. Each includes the earlier ones.
+type depth int
+
+const (
+	gathered depth = iota // the steps as the rules give them
+	readable              // fit to be shown for a candidate that is no finding
+	complete              // fitted to the incident, the cluster and the installations
+)
+
+// edits make a plan. Each is applied to all findings before the next.
+var edits = []struct {
+	apply func(*draft)
+	from  depth
+}{
+	// Gather the steps. A later source knows more about the cause, so it replaces or precedes the earlier ones.
+	{(*draft).takeOwnSteps, gathered},
+	{(*draft).addBugFix, gathered},
+	{(*draft).preferFault, gathered},
+	{(*draft).addErrorSteps, gathered},
+	{(*draft).addScheduleStep, gathered},
+	{(*draft).addTriggerSteps, gathered},
+	{(*draft).preferSettledCause, gathered},
+
+	// Choose and order them.
+	{(*draft).notePrevention, complete},
+	{(*draft).selectForResolved, complete},
+	{(*draft).orderForOngoing, complete},
+	{(*draft).offerToReadOutput, complete},
+	{(*draft).askForBranch, readable},
+	{(*draft).fitMembers, complete},
+
+	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
+	{(*draft).adaptToInstallations, complete},
+	{(*draft).separateHostVariables, complete},
+	{(*draft).simplifyCommands, readable},
+	{(*draft).nameHosts, readable},
+
+	// Finish the plan. Only now do equal steps look the same.
+	{(*draft).restoreConsequences, complete},
+	{(*draft).dropRepeats, complete},
+	{(*draft).putConfirmationFirst, complete},
+	{(*draft).deferDestructiveSteps, readable},
+	{(*draft).useUnitStates, complete},
+}
+
+// A Planner holds what the plans of one result have in common.
+type Planner struct {
+	set   *rules.Set
+	nodes []diagnosis.Node // of all clusters
+
+	// Only complete plans have these.
+	adapter  *stepAdapter
+	history  *history.History
+	evidence *evidence.Report         // may be nil
+	wasReset map[*finding.Linked]bool // the findings that the reset of a member has resolved
+}
+
+// A draft is a finding whose plan is being made.
+type draft struct {
+	*Planner
+	finding.Described
+
+	all []*draft // the findings that are planned together, including this one
+}
+
+// New returns the Planner for some ranked findings. It adds to the nodes of r how each is installed, which package
+// describe needs too. whole holds the logs of all clusters, and files may be nil.
+func New(r *diagnosis.Result, whole *finding.Scope, found []*finding.Linked, files *evidence.Report) *Planner {
+	return &Planner{
+		set: whole.Rules, nodes: r.Nodes, adapter: detectInstallations(found, r, whole),
+		history: whole.History, evidence: files, wasReset: map[*finding.Linked]bool{},
+	}
+}
+
+// Findings returns the findings with their complete plans.
+func (p *Planner) Findings(found []finding.Described) []diagnosis.Diagnosis {
+	return p.run(complete, found...)
+}
+
+// Alone plans a candidate that is not among the findings. nodes are those of all clusters.
+func Alone(c finding.Described, nodes []diagnosis.Node) diagnosis.Diagnosis {
+	p := Planner{set: c.Finding.Scope.Rules, nodes: nodes}
+	return p.run(readable, c)[0]
+}
+
+// Unedited returns a candidate with the steps that its rules give.
+func Unedited(c finding.Described) diagnosis.Diagnosis {
+	p := Planner{set: c.Finding.Scope.Rules}
+	return p.run(gathered, c)[0]
+}
+
+// Message adds the steps to a pasted message. It is not even a candidate, so only the edits that need none apply.
+// meaning is nil if the text fits several rules.
+func Message(set *rules.Set, described diagnosis.Diagnosis, meaning *rules.Meaning) diagnosis.Diagnosis {
+	d := draft{Planner: &Planner{set: set}, Described: finding.Described{Diagnosis: described}}
+	if meaning == nil {
+		d.replace([]diagnosis.Step{{Do: "Paste the whole line for an exact answer."}})
+		return d.Diagnosis
+	}
+	d.replace(stepsOrRemedy(meaning.Steps, meaning.Remedy))
+	d.askForBranch()
+	d.simplifyCommands()
+	d.nameHosts()
+	return d.Diagnosis
+}
+
+func (p *Planner) run(to depth, found ...finding.Described) []diagnosis.Diagnosis {
+	drafts := make([]*draft, len(found))
+	for i := range found {
+		drafts[i] = &draft{Planner: p, Described: found[i], all: drafts}
+	}
+	for _, edit := range edits {
+		if to < edit.from {
+			continue
+		}
+		for _, d := range drafts {
+			edit.apply(d)
+		}
+	}
+	out := make([]diagnosis.Diagnosis, len(drafts))
+	for i, d := range drafts {
+		out[i] = d.Diagnosis
+	}
+	return out
+}

@@ -1,0 +1,162 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// The recipes for an incident whose rule has no step with their purpose.
+const (
+	confirmRecipe     = "recipe-confirm-fix"
+	investigateRecipe = "recipe-find-past-cause"
+)
+
+// giveBackRecipe has the sentence that tells the reader that zlog can read the output of a step.
+const giveBackRecipe = "recipe-give-output-back"
+
+// withPurpose returns a test for the steps that have one of some purposes.
+func withPurpose(purposes ...diagnosis.Purpose) func(diagnosis.Step) bool {
+	return func(st diagnosis.Step) bool { return slices.Contains(purposes, st.Purpose) }
+}
+
+// notePrevention repeats the advice of the steps that prevent the problem in a field of its own.
+func (d *draft) notePrevention() {
+	var advice []string
+	for _, st := range generic.Filter(d.Remediation, withPurpose(diagnosis.ToPrevent)) {
+		if st.Command == "" {
+			advice = append(advice, st.Instruction())
+		}
+	}
+	d.Prevention = strings.Join(advice, " ")
+}
+
+// selectForResolved leaves a resolved incident what finds its cause or prevents it, and the steps without a purpose.
+func (d *draft) selectForResolved() {
+	if !d.Past() {
+		return
+	}
+	d.AfterRecovery = !generic.Every(d.Remediation, withPurpose(""))
+	d.Remediation = slices.DeleteFunc(d.Remediation,
+		withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm))
+	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
+	if d.leads() && d.AfterRecovery && !isExplained {
+		d.prepend(d.standardSteps(investigateRecipe)...)
+	}
+}
+
+// orderForOngoing gives an ongoing incident what restores the service, then the other steps, and then a confirmation.
+func (d *draft) orderForOngoing() {
+	if d.Past() {
+		return
+	}
+	confirmations := generic.Filter(d.Remediation, withPurpose(diagnosis.ToConfirm))
+	if len(confirmations) == 0 && d.leads() {
+		confirmations = d.standardSteps(confirmRecipe)
+	}
+	restores := generic.Filter(d.Remediation, withPurpose(diagnosis.ToRestore))
+	others := slices.DeleteFunc(d.Remediation, withPurpose(diagnosis.ToRestore, diagnosis.ToConfirm))
+	d.Remediation = slices.Concat(restores, others, confirmations)
+}
+
+// leads reports whether the finding is a problem in its own right.
+func (d *draft) leads() bool { return d.Finding.Origin == nil && !d.Finding.Transient }
+
+// offerToReadOutput adds to the first step whose output would decide a cause that zlog can read it.
+func (d *draft) offerToReadOutput() {
+	if inc := d.Finding.Incident; inc == nil || inc.Fault != nil {
+		return // package settle would not use the output
+	}
+	i := slices.IndexFunc(d.Remediation, func(st diagnosis.Step) bool { return st.AsksList && st.Command != "" })
+	if i < 0 {
+		return
+	}
+	for _, offer := range d.standardSteps(giveBackRecipe) {
+		d.Remediation[i].Do = textutil.AppendSentence(d.Remediation[i].Do, offer.Do)
+	}
+}
+
+// standardSteps returns the steps of a recipe that fits any incident.
+func (d *draft) standardSteps(id string) []diagnosis.Step {
+	c := d.Finding
+	recipe := c.Scope.Rules.Recipe(id)
+	if recipe == nil {
+		return nil
+	}
+	values := map[string]string{
+		"start": event.JournalTime(c.From.Add(-time.Minute)), "end": event.JournalTime(c.Until.Add(time.Minute)),
+		"place": listNames(d.Place),
+	}
+	var services []string
+	if d.Impact != nil {
+		services = d.Impact.Services
+	}
+	switch {
+	case c.Kind == finding.Check:
+		values["files"] = "yes"
+	case d.Members != nil:
+		values["cluster"] = "yes"
+	case len(services) > 0:
+		values["services"] = listNames(services)
+	}
+	value := func(name string) string { return values[name] }
+	return c.Scope.Rules.Steps(recipe.Steps.Get(), value, rules.LineContext{})
+}
+
+// restoreConsequences puts first what restores the service after the ongoing consequences of an ongoing finding.
+func (d *draft) restoreConsequences() {
+	if d.Past() || d.Finding.Origin != nil {
+		return
+	}
+	var restores []diagnosis.Step
+	for _, effect := range d.all {
+		if !effect.Finding.IsConsequenceOf(d.Finding, len(d.all)) {
+			continue
+		}
+		if effect.Finding.IsProblem() && !effect.Past() {
+			restores = append(restores, generic.Filter(effect.Remediation, withPurpose(diagnosis.ToRestore))...)
+		}
+	}
+	d.prepend(restores...)
+}
+
+// dropRepeats drops the steps that repeat an earlier one, and all confirmations but the first.
+func (d *draft) dropRepeats() {
+	kept := []diagnosis.Step{}
+	for i, st := range d.Remediation {
+		// A recipe must stay whole, and a risky step must keep the check that decides it.
+		decidesNext := i+1 < len(d.Remediation) && d.Remediation[i+1].Risky
+		isNeeded := st.Recipe != nil || decidesNext
+		if isNeeded || !slices.ContainsFunc(kept, func(earlier diagnosis.Step) bool { return repeats(st, earlier) }) {
+			kept = append(kept, st)
+		}
+	}
+	d.Remediation = kept
+}
+
+// repeats reports whether st adds nothing to an earlier step.
+func repeats(st, earlier diagnosis.Step) bool {
+	if st.Purpose == diagnosis.ToConfirm {
+		return earlier.Purpose == diagnosis.ToConfirm
+	}
+	if earlier.Command != st.Command || earlier.Machine != st.Machine || earlier.Versions != st.Versions {
+		return false
+	}
+	addsWarning := st.Danger != "" && st.Danger != earlier.Danger
+	if addsWarning && !st.ReadOnly {
+		return false
+	}
+	if earlier.Do == st.Do {
+		return true
+	}
+	// In other words, the same command may serve another end, such as a restart that applies a second change.
+	isOnceEnough := st.Purpose.Looks() || earlier.Purpose == diagnosis.ToRestore
+	return st.Command != "" && isOnceEnough
+}

@@ -1,0 +1,80 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/rules"
+)
+
+const showCommand = "zlog rules show "
+
+// putConfirmationFirst makes the plan of an unconfirmed, current incident begin with a step that confirms it.
+func (d *draft) putConfirmationFirst() {
+	leadsCurrentIncident := !d.Past() && d.Finding.Origin == nil
+	if !d.Advice.Unconfirmed || !leadsCurrentIncident {
+		return
+	}
+	hasOwnSteps := len(d.Remediation) > 0 && d.Defect == nil // those of a bug presume it
+	if hasOwnSteps && withPurpose(diagnosis.ToCheck, diagnosis.ToInvestigate)(d.Remediation[0]) {
+		return
+	}
+	first := diagnosis.Step{Do: d.Advice.HowToConfirm, Purpose: diagnosis.ToCheck}
+	if len(d.Confirm) > 0 {
+		first.Do = "Confirm the diagnosis (expected: " + strings.TrimSuffix(d.Confirm[0].Expect, ".") + ")."
+		first.Command = d.Confirm[0].Command
+	}
+	d.prepend(first)
+}
+
+// deferDestructiveSteps makes each destructive repair of an unconfirmed finding conditional, and replaces its commands
+// by the one that shows them.
+func (d *draft) deferDestructiveSteps() {
+	if !d.Advice.Unconfirmed {
+		return
+	}
+	d.Remediation = diagnosis.ReplaceRecipes(d.Remediation, func(ref *diagnosis.Step, recipe []diagnosis.Step) bool {
+		*ref = d.addKnownFlags(*ref)
+		ref.Risky = slices.ContainsFunc(recipe, isDestructive)
+		return ref.Risky
+	})
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		isReference := strings.HasPrefix(st.Command, showCommand)
+		refersToRisk := isReference && st.Danger != "" && !st.Purpose.Looks()
+		if !isDestructive(*st) && !refersToRisk {
+			continue
+		}
+		if strings.HasPrefix(st.Do, "If ") {
+			st.Do = "and " + diagnosis.LowerFirstWord(st.Do)
+		}
+		st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)
+		if st.Command != "" && !st.ReadOnly && !isReference {
+			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
+			st.Command = showCommand + d.sourceOfRepair()
+		}
+	}
+}
+
+func isDestructive(st diagnosis.Step) bool {
+	return st.Risky || st.Impact == diagnosis.ImpactReset || st.Impact == diagnosis.ImpactRemove
+}
+
+// sourceOfRepair returns the ID of the rule from which a finding has its destructive steps.
+func (d *draft) sourceOfRepair() string {
+	c := d.Finding
+	destroys := func(steps []rules.RemediationStep) bool {
+		return slices.ContainsFunc(c.Scope.Rules.ExpandSteps(steps), isDestructive)
+	}
+	for _, sig := range []*rules.Signature{c.Bugs.Confirmed, c.Signature} {
+		if d.Fault == "" && sig != nil && destroys(sig.Steps.Get()) {
+			return sig.ID
+		}
+	}
+	if c.Reason != nil && destroys(c.Reason.Steps.Get()) {
+		return c.Reason.ID
+	}
+	return d.Label()
+}
