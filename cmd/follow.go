@@ -16,6 +16,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/internal/report"
+	"zlog/internal/report/prometheus"
 	"zlog/internal/watch/follow"
 	"zlog/parser"
 )
@@ -187,7 +188,7 @@ func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 
 func writeMetrics(files []string, r *diagnosis.Result) error {
 	var b bytes.Buffer
-	err := report.Prometheus(&b, report.MetricsOf(r))
+	err := prometheus.Write(&b, prometheus.MetricsOf(r))
 	for _, file := range files {
 		err = errors.Join(err, fileio.WriteFile(file, b.Bytes()))
 	}

@@ -18,6 +18,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/internal/report"
+	"zlog/internal/report/prometheus"
 )
 
 // reportWriters maps each report format of -o to its writer.
@@ -27,7 +28,7 @@ var reportWriters = map[string]func(io.Writer, report.Page, report.TextOptions) 
 	"junit":    func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.JUnit(w, p.Result) },
 	"markdown": func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.Markdown(w, p) },
 	"prometheus": func(w io.Writer, p report.Page, _ report.TextOptions) error {
-		return report.Prometheus(w, report.MetricsOf(p.Result))
+		return prometheus.Write(w, prometheus.MetricsOf(p.Result))
 	},
 	"sarif": func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.SARIF(w, p) },
 	"text":  func(w io.Writer, p report.Page, o report.TextOptions) error { return report.Text(w, p.Result, o) },

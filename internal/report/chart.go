@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/netmap"
 	"zlog/internal/report/summary"
 )
 
@@ -98,9 +99,9 @@ type chartPin struct {
 
 // Chart dimensions, in pixels. The character widths suit the widest common system font.
 const (
-	wideChartWidth   = 1040
+	wideChartWidth   = netmap.WideWidth
 	mediumChartWidth = 700
-	narrowChartWidth = 340
+	narrowChartWidth = netmap.NarrowWidth
 	axisHeight       = 22
 	foldLabelHeight  = 14
 	pinHeight        = 36
@@ -111,6 +112,7 @@ const (
 	linkHeight       = 4
 	maxLinkRows      = 3 // per lane
 	charWidth        = 7.2
+	smallCharWidth   = netmap.SmallCharWidth
 	labelCharWidth   = 8.4
 )
 

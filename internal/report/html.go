@@ -14,6 +14,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/netmap"
 	"zlog/internal/report/summary"
 )
 
@@ -122,7 +123,7 @@ type pageDiagnosis struct {
 	Details    []summary.Section // below it
 	Why        string
 	ImpactText string
-	Picture    *pageMap
+	Picture    *netmap.Picture
 	Path       *dialPath
 }
 

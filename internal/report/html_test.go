@@ -190,3 +190,9 @@ func TestHTML_StepThatMentionsItsCommandShowsIt(t *testing.T) {
 		t.Errorf("got the command %q", got)
 	}
 }
+
+func TestHTML_NoMapWithoutProblem(t *testing.T) {
+	if out := renderHTML(t, Page{Result: loadResult(t, "healthy")}); strings.Contains(out, `<svg class="map`) {
+		t.Error("a healthy report has a map")
+	}
+}

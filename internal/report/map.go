@@ -4,39 +4,16 @@ import (
 	"slices"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/report/netmap"
 )
 
-// pageMap is an incident map with everything that the page shows around it.
-type pageMap struct {
-	Drawings  []mapDrawing
-	Label     string          // the text alternative of a drawing
-	Sentences []string        // the whole map as text
-	Legend    map[string]bool // the symbols that occur
-	Past      bool
-}
-
 // newPageMap lays out the map of the incident that d leads. It returns nil if there is none.
-func newPageMap(r *diagnosis.Result, d *diagnosis.Diagnosis) *pageMap {
+func newPageMap(r *diagnosis.Result, d *diagnosis.Diagnosis) *netmap.Picture {
 	m := mapOf(r, d)
 	if m == nil {
 		return nil
 	}
-	g := groupMap(m, nodeNotes(r, d))
-	p := &pageMap{
-		Drawings: []mapDrawing{layoutWideMap(g), layoutNarrowMap(g)}, Sentences: describeMap(m),
-		Legend: map[string]bool{}, Past: d.Past(),
-	}
-	p.Label = "Incident map. " + p.Sentences[0]
-	for _, b := range g.boxes {
-		p.Legend[string(b.state)] = true
-		p.Legend["others"] = p.Legend["others"] || b.others > 0
-		p.Legend["nolog"] = p.Legend["nolog"] || b.noLog
-	}
-	for _, e := range g.edges {
-		p.Legend[string(e.state)+"Line"] = true
-		p.Legend["grouped"] = p.Legend["grouped"] || len(g.boxes[e.from].names)+len(g.boxes[e.to].names) > 2
-	}
-	return p
+	return netmap.Draw(m, nodeNotes(r, d), d.Past())
 }
 
 // mapOf returns the map of d. A failed check has none of its own, and takes that of the incident that it explains.

@@ -125,8 +125,9 @@ func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string
 			continue
 		}
 		step := storyStep{Phase: phase, Node: m.Node, What: m.What, time: m.Time.Time}
-		if nodes := strings.Split(m.Node, ", "); len(nodes) > maxBoxNames {
-			step.Node = textutil.AndAtMost(nodes, maxBoxNames-1, "more")
+		const maxNames = 4
+		if nodes := strings.Split(m.Node, ", "); len(nodes) > maxNames {
+			step.Node = textutil.AndAtMost(nodes, maxNames-1, "more")
 		}
 		step.At = cite.Location(m.Source, m.Line)
 		s.steps = append(s.steps, step)

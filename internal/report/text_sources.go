@@ -41,7 +41,7 @@ func (tw *termWriter) table(t summary.Table) {
 	for _, row := range t.Rows {
 		firstCells = append(firstCells, row.Cells[0])
 	}
-	for i, first := range shortenDistinct(firstCells, widths[0]) {
+	for i, first := range textutil.ShortenDistinct(firstCells, widths[0]) {
 		tw.tableRow(t.Columns, widths, append([]string{first}, t.Rows[i].Cells[1:]...), plain)
 	}
 	for _, row := range t.Rows {

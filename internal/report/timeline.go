@@ -118,7 +118,7 @@ func namesNode(text, node string) bool {
 
 func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 	head := textutil.Pad("TIME", stampWidth)
-	for _, n := range shortenDistinct(t.nodes, t.columnWidth) {
+	for _, n := range textutil.ShortenDistinct(t.nodes, t.columnWidth) {
 		head += "  " + textutil.Pad(n, t.columnWidth)
 	}
 	fmt.Fprintln(t.w, strings.TrimRight(head, " "))
@@ -151,29 +151,6 @@ func (t *timelineWriter) writeColumns(moments []diagnosis.Moment) {
 			fmt.Fprintln(t.w, strings.TrimRight(line, " "))
 		}
 	}
-}
-
-// shortenDistinct shortens names to width cells. It cuts the end, the start or the middle, whichever keeps the names
-// distinct.
-func shortenDistinct(names []string, width int) []string {
-	cuts := []func(string) string{
-		func(s string) string { return textutil.Clip(s, width) },
-		func(s string) string { return textutil.ClipLeft(s, width) },
-		func(s string) string { return clipMiddle(s, width) },
-	}
-	var out []string
-	for _, cut := range cuts {
-		out = out[:0]
-		seen := map[string]bool{}
-		for _, n := range names {
-			out = append(out, cut(textutil.Escape(n)))
-			seen[out[len(out)-1]] = true
-		}
-		if len(seen) == len(names) {
-			break
-		}
-	}
-	return out
 }
 
 // writeHanging writes text after lead, wrapped to width with a hanging indent.

@@ -40,7 +40,7 @@ func TestTimeline_FitsWidth(t *testing.T) {
 func TestShortenDistinct(t *testing.T) {
 	for _, names := range [][]string{{"prod3-ctrl (prod3-ctrl-second.log)", "prod3-ctrl (prod3-ctrl.log)"}, {"a-long-name-1-of-east", "a-long-name-2-of-east"},
 		{"controller-1.example", "controller-2.example", "controller-1.example.org"}, {"short", "names"}} {
-		got := shortenDistinct(names, 14)
+		got := textutil.ShortenDistinct(names, 14)
 		if slices.Sort(got); len(slices.Compact(got)) != len(names) {
 			t.Errorf("%q are all %q", names, got)
 		}

@@ -6,7 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/report"
+	"zlog/internal/report/prometheus"
 	"zlog/internal/report/summary"
 )
 
@@ -33,7 +33,7 @@ type Cluster struct {
 
 	mark     summary.Status
 	findings []string // rule IDs, each also with every service at which it began
-	metrics  report.Metrics
+	metrics  prometheus.Metrics
 }
 
 // Ranks for sorting. Clusters with a current problem come before these, in order of severity.
@@ -64,7 +64,7 @@ func (c *Cluster) setError(message string) {
 
 // summarize fills in c from its result, which is too large to keep for every cluster.
 func (c *Cluster) summarize(r *diagnosis.Result) {
-	c.Verdict, c.metrics = r.Verdict, report.MetricsOf(r)
+	c.Verdict, c.metrics = r.Verdict, prometheus.MetricsOf(r)
 	s := summary.ForResult(r)
 	c.mark, c.Headline, c.Status = s.Status, s.Headline, s.Subtitle
 	findings := summary.Findings(r)

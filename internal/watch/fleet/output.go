@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
-	"zlog/internal/report"
+	"zlog/internal/report/prometheus"
 	"zlog/internal/report/summary"
 )
 
@@ -85,7 +85,7 @@ func (c *Cluster) writeText(b *bytes.Buffer, nameWidth int) {
 
 // WritePrometheus writes the metrics of all clusters, with a cluster label.
 func WritePrometheus(w io.Writer, clusters []Cluster) error {
-	metrics := make([]report.Metrics, len(clusters))
+	metrics := make([]prometheus.Metrics, len(clusters))
 	for i := range clusters {
 		c, m := &clusters[i], &metrics[i]
 		*m = c.metrics
@@ -94,5 +94,5 @@ func WritePrometheus(w io.Writer, clusters []Cluster) error {
 			m.SourceErrors = max(m.SourceErrors, 1)
 		}
 	}
-	return report.Prometheus(w, metrics...)
+	return prometheus.Write(w, metrics...)
 }

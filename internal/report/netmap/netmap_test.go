@@ -1,4 +1,4 @@
-package report
+package netmap
 
 import (
 	"fmt"
@@ -83,7 +83,7 @@ func largeMap() *diagnosis.IncidentMap {
 }
 
 func TestMap_GroupsLargeNetwork(t *testing.T) {
-	p := newPageMap(&diagnosis.Result{}, &diagnosis.Diagnosis{Map: largeMap()})
+	p := Draw(largeMap(), nil, false)
 	for _, d := range p.Drawings {
 		var texts []string
 		for _, b := range d.Boxes {
@@ -129,11 +129,5 @@ func TestMap_LongNameBreaksAtSeparator(t *testing.T) {
 		if got := strings.Join(lines, "|"); got != want {
 			t.Errorf("%s is drawn as %q, want %q", name, got, want)
 		}
-	}
-}
-
-func TestHTML_NoMapWithoutProblem(t *testing.T) {
-	if out := renderHTML(t, Page{Result: loadResult(t, "healthy")}); strings.Contains(out, `<svg class="map`) {
-		t.Error("a healthy report has a map")
 	}
 }

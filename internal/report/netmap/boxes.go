@@ -1,4 +1,4 @@
-package report
+package netmap
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package report
+package netmap
 
 import (
 	"cmp"
@@ -53,7 +53,7 @@ type port struct {
 
 func layoutWideMap(g *mapGraph) mapDrawing {
 	m := &wideMap{
-		mapDrawing: mapDrawing{Name: "wide", W: wideChartWidth, Boxes: make([]mapBox, len(g.boxes))},
+		mapDrawing: mapDrawing{Name: "wide", W: WideWidth, Boxes: make([]mapBox, len(g.boxes))},
 		g:          g, cells: make([]cell, len(g.boxes)), ports: map[port][]int{},
 	}
 	band, columns := m.assignCells()

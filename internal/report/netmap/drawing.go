@@ -1,4 +1,4 @@
-package report
+package netmap
 
 import (
 	"fmt"
@@ -58,7 +58,7 @@ func (t mapTag) Middle() point { return t.center() }
 const (
 	boxPadding     = 11
 	nameCharWidth  = 8.6
-	smallCharWidth = 6.6
+	SmallCharWidth = 6.6
 	nameLineHeight = 18
 	noteLineHeight = 15
 	othersHeight   = 34
@@ -84,10 +84,10 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 	b := mapBox{rect: rect{W: width, H: othersHeight}, Class: "others", Icon: roleIcons[g.role], Tip: g.caption()}
 	fits := func(charWidth, indent float64) int { return max(4, int((width-2*boxPadding-indent)/charWidth)) }
 	caption := g.caption()
-	if len(caption) > fits(smallCharWidth, 10) && g.more {
+	if len(caption) > fits(SmallCharWidth, 10) && g.more {
 		caption = "+" + strings.Replace(caption, " other", "", 1)
 	}
-	b.Texts = []mapText{{"role", textutil.Clip(caption, fits(smallCharWidth, 10)), 21.5}}
+	b.Texts = []mapText{{"role", textutil.Clip(caption, fits(SmallCharWidth, 10)), 21.5}}
 	if g.others > 0 {
 		return b
 	}
@@ -104,7 +104,7 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 		names = names[:maxBoxNames-1]
 	}
 	if len(names) > 1 {
-		names = shortenDistinct(names, room)
+		names = textutil.ShortenDistinct(names, room)
 	}
 	for _, name := range names {
 		if len(g.names) == 1 && textutil.Width(name) > room { // it may take two lines
@@ -112,12 +112,12 @@ func newMapBox(g *mapGroup, width float64) mapBox {
 			add("name", nameLineHeight, head)
 			name = strings.TrimPrefix(name, head)
 		}
-		add("name", nameLineHeight, clipMiddle(name, room))
+		add("name", nameLineHeight, textutil.ClipMiddle(name, room))
 	}
 	if more := len(g.names) - len(names); more > 0 {
 		add("remark", nameLineHeight, "and "+textutil.Thousands(more)+" more")
 	}
-	if room = fits(smallCharWidth, 0); g.note != "" {
+	if room = fits(SmallCharWidth, 0); g.note != "" {
 		lines := textutil.Wrap(g.note, room)
 		if len(lines) > maxNoteLines {
 			lines = append(lines[:maxNoteLines-1], textutil.Clip(strings.Join(lines[maxNoteLines-1:], " "), room))
@@ -142,16 +142,8 @@ func firstLineOfName(name string, width int) string {
 	return head
 }
 
-// clipMiddle shortens a name to width cells. It keeps the end, which often tells similar names apart.
-func clipMiddle(name string, width int) string {
-	if textutil.Width(name) <= width {
-		return name
-	}
-	return textutil.Truncate(name, width/2, "") + textutil.ClipLeft(name, width-width/2)
-}
-
 func tagWidth(text string) float64 {
-	return math.Round(float64(textutil.Width(text))*smallCharWidth) + 14
+	return math.Round(float64(textutil.Width(text))*SmallCharWidth) + 14
 }
 
 var stateTags = map[diagnosis.MapState]string{diagnosis.MapFailed: "✕ fault", diagnosis.MapAffected: "affected"}

@@ -1,4 +1,4 @@
-package report
+package prometheus
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ import (
 func prometheusText(t *testing.T, r *diagnosis.Result) string {
 	t.Helper()
 	var out strings.Builder
-	if err := Prometheus(&out, MetricsOf(r)); err != nil {
+	if err := Write(&out, MetricsOf(r)); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()

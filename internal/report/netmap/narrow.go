@@ -1,4 +1,4 @@
-package report
+package netmap
 
 import (
 	"cmp"
@@ -16,7 +16,7 @@ const (
 // layoutNarrowMap lays out a map from top to bottom. Neighbors are connected directly, and all other lines run in lanes
 // to the right of the boxes. The boxes that only count come last.
 func layoutNarrowMap(g *mapGraph) mapDrawing {
-	d := mapDrawing{Name: "narrow", W: narrowChartWidth, Boxes: make([]mapBox, len(g.boxes))}
+	d := mapDrawing{Name: "narrow", W: NarrowWidth, Boxes: make([]mapBox, len(g.boxes))}
 	direct, width := directEdges(g), float64(narrowBoxWidth)
 	if len(direct) == len(g.edges) {
 		width = d.W - 4

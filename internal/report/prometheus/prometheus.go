@@ -1,4 +1,5 @@
-package report
+// Package prometheus writes results as metrics, in the text format of Prometheus.
+package prometheus
 
 import (
 	"bytes"
@@ -150,9 +151,9 @@ func labelsOf(d *diagnosis.Diagnosis) findingLabels {
 	return l
 }
 
-// Prometheus writes metrics in the Prometheus text exposition format. Samples have no timestamps, because
+// Write writes metrics in the Prometheus text exposition format. Samples have no timestamps, because
 // node_exporter's textfile collector rejects them.
-func Prometheus(w io.Writer, clusters ...Metrics) error {
+func Write(w io.Writer, clusters ...Metrics) error {
 	samples := sampleSet{}
 	for i := range clusters {
 		clusters[i].collect(samples)
