@@ -43,13 +43,22 @@ func (d *draft) selectForResolved() {
 	if !d.Past() {
 		return
 	}
-	d.AfterRecovery = !generic.Every(d.Remediation, withPurpose(""))
+	d.AfterRecovery = !isForRecurrence(d.Remediation)
 	d.Remediation = slices.DeleteFunc(d.Remediation,
 		withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm))
 	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
 	if d.leads() && d.AfterRecovery && !isExplained {
 		d.prepend(d.standardSteps(investigateRecipe)...)
 	}
+}
+
+// isForRecurrence reports whether steps do not tell the repair from what follows a recovery. Advice on prevention does
+// not change that, since the steps without a purpose beside it may still be repairs.
+func isForRecurrence(steps []diagnosis.Step) bool {
+	if !slices.ContainsFunc(steps, withPurpose("")) {
+		return len(steps) == 0
+	}
+	return generic.Every(steps, withPurpose("", diagnosis.ToPrevent))
 }
 
 // orderForOngoing gives an ongoing incident what restores the service, then the other steps, and then a confirmation.

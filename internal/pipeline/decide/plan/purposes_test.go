@@ -1,0 +1,27 @@
+package plan
+
+import (
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+func TestSelectForResolved_AfterRecovery(t *testing.T) {
+	afterRecovery := func(purposes ...diagnosis.Purpose) any {
+		d := draft{Described: finding.Described{Finding: linked("failed 0")}}
+		d.Status = diagnosis.Resolved
+		for _, purpose := range purposes {
+			d.Remediation = append(d.Remediation, step{Purpose: purpose})
+		}
+		d.selectForResolved()
+		return d.AfterRecovery
+	}
+	check(t, []row{
+		{"steps without a purpose are for a recurrence", afterRecovery(""), false},
+		{"also beside advice on prevention", afterRecovery("", diagnosis.ToPrevent), false},
+		{"prevention alone is for now", afterRecovery(diagnosis.ToPrevent), true},
+		{"and so is what remains of a repair", afterRecovery(diagnosis.ToRepair, diagnosis.ToPrevent), true},
+		{"and an investigation", afterRecovery("", diagnosis.ToInvestigate), true},
+	})
+}
