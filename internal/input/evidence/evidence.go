@@ -1,12 +1,3 @@
-// Package evidence reads the files that accompany OpenZiti logs (configurations, certificates, cluster member lists,
-// the output of the ziti CLI and the state of clients) and checks them against each other.
-//
-// Detect recognizes a file by its content, Set.Add parses it, and Set.Check returns one Outcome for each check that
-// had the input it needs. A check that lacks input has a Skip instead: missing evidence is unknown, never faulty. The
-// wording of both is in pack/evidence. The table in kinds.go declares each kind of file, and State answers questions
-// about the output of the ziti CLI.
-//
-// A Set keeps only the values that the checks use, so a secret in a file cannot reach a report through it.
 package evidence
 
 import (

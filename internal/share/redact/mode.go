@@ -1,14 +1,3 @@
-// Package redact removes secrets and names from logs and diagnoses so that they can be shared. It preserves what a
-// diagnosis needs: message text, Raft indexes and terms, versions, times, and which values are equal.
-//
-// Redaction takes two passes over the input:
-//
-//	Learn  finds the private values in every line
-//	Copy   replaces them, using field names, known log statements, patterns and the learned values
-//
-// Each value is replaced by an alias that shows its class, such as host-2 or identity-7. A value has the same alias
-// everywhere in a run. Aliases are numbered in order of appearance, and those of servers by name, so the same input
-// produces the same output. Only [Redactor.Map] reveals the original values.
 package redact
 
 import "fmt"

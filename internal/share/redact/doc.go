@@ -1,0 +1,28 @@
+// Package redact removes secrets and names from logs and diagnoses so that they can be shared. It preserves what a
+// diagnosis needs: message text, Raft indexes and terms, versions, times, and which values are equal.
+//
+// Redaction takes two passes over the input:
+//
+//	Learn  finds the private values in every line
+//	Copy   replaces them, using field names, known log statements, patterns and the learned values
+//
+// Each value is replaced by an alias that shows its class, such as host-2 or identity-7. A value has the same alias
+// everywhere in a run. Aliases are numbered in order of appearance, and those of servers by name, so the same input
+// produces the same output. Only [Redactor.Map] reveals the original values.
+//
+// # Files
+//
+//   - The Redactor and its settings: redact.go, mode.go, config.go.
+//   - The first pass: learn.go, entities.go, nodes.go, known_values.go.
+//   - Aliases: alias.go, alias_table.go, restore.go.
+//   - Logs, line by line: stream.go, batch.go, line.go, line_context.go, long_lines.go, wrapped.go.
+//   - Results: result.go, rule_commands.go.
+//   - Records and their fields: json.go, json_*.go, text_record.go, key_value.go, keys.go.
+//   - Known messages: message.go, statement.go.
+//   - Free text: text.go, phrases.go, terminal.go, unknown_words.go.
+//   - Encodings: encoded.go, hex_escapes.go, html_quotes.go, url_path.go.
+//   - Secrets: secrets.go, secrets_first.go, secret_commands.go, secret_variables.go.
+//   - Other kinds of value: private_values.go, public_values.go, names.go, addresses.go, domains.go, mac_addresses.go,
+//     numbers.go, pods.go, windows_accounts.go.
+//   - Speed: cache.go, prefilter.go, keyword_filter.go, pair_set.go, lazy_regexp.go, splicer.go, ascii.go.
+package redact

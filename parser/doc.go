@@ -1,0 +1,30 @@
+// Package parser turns OpenZiti logs into events. It opens files, directories, archives and pipes, removes the wrappers
+// that log collectors add, detects the format and accounts for every line.
+//
+//	path ─► Expand ─► Source ─► layers (gz, zst, tar, zip) ─► blocks of 256 KB ─► line
+//	                                                                              │
+//	     emit ◄─ parse ◄─ wanted? ◄─ record (held for continuations) ◄─ classify ◄─ unwrap
+//
+// Each physical line is counted as exactly one of: the first line of a record, a continuation, blank, or unparsed. That
+// depends only on the line's shape, so the counts are the same with and without a filter. A record that the filter
+// rejects is not parsed; only its ends and its timestamp are read.
+//
+// The package knows formats and wrappers, but not what any message means.
+//
+// # Files
+//
+//   - Entry points, for whole, growing and raw input: parser.go, source.go, live.go, raw.go.
+//   - Finding and unpacking files: expand.go, log_files.go, archive.go, zip.go, utf16.go.
+//   - Input that is no log: evidence.go, document.go, detect_own_output.go.
+//   - Restoring one record per line: reshape.go, csv.go, json_list.go, journal_export.go, reverse.go, unfold.go,
+//     word_wrap.go, normalize.go, substitutions.go.
+//   - Reading and emitting: line_reader.go, read_ahead.go, buffer_pool.go, event_queue.go.
+//   - Removing wrappers: unwrap.go, layers.go, journal.go, syslog.go, docker.go, container_*.go, shipper_output.go,
+//     envelope.go, properties.go, prefix.go, fragments.go.
+//   - Telling the writers of one source apart: stream.go, stream_cache.go, pieces.go, processes.go, program.go.
+//   - Turning lines into records, with package format: assembler.go, classify*.go, unstructured.go, session.go.
+//   - JSON records: json_record.go, json_event.go, json_scanner.go, json_fields.go, json_values.go, unescape.go.
+//   - Crashes and stacks: dump.go, split_dump.go, prefixed_crash.go, goroutines.go, stack_sample.go, last_words.go.
+//   - Time: timestamp.go, clock.go, dates.go, calendar.go, uptime.go, time_range.go.
+//   - What is noted about records without parsing them: format_counts.go, fingerprint.go, novelty.go, warning_level.go.
+package parser

@@ -1,0 +1,27 @@
+// Package rules loads and validates YAML rules, matches log records against signatures and explains single records.
+// It builds no findings: package solve correlates the matches, and internal/pipeline/decide judges them.
+//
+//	event ─► Matcher ─► match ─► (cluster history) ─► solve ─► decide
+//
+// The package does not read files, parse logs or consult the clock. OpenZiti's messages belong in the rule files.
+//
+// A yaml tag may list several keys. The first is current; the others are former names that are still accepted.
+//
+// # Files
+//
+//   - What a rule file declares: rule.go, reason.go, retry.go, harmless.go, bug.go, network.go, version.go,
+//     test_case.go.
+//   - Loading: load.go, load_rule.go, yaml.go, yaml_file.go, quote.go, quote_condition.go, traits.go.
+//   - Validation: check.go, check_*.go, samples.go, validation_error.go, hint.go.
+//   - The compiled pack: compiled.go, codec.go.
+//   - Files and IDs of earlier versions: former_*.go, aliases.go, moved.go.
+//   - Matching a record: matcher.go, conditions.go, capture.go, text.go, message_index.go, message_words.go,
+//     wrapper.go, loose.go, truncated.go, ignore_case.go.
+//   - Avoiding that work: prefilter.go, literal.go, match_cache.go.
+//   - Records without a rule: unknown.go, unknown_save.go, template.go, failure.go, routine.go, closest.go.
+//   - Explaining a line: meaning.go, interpret.go, reading.go, component.go, function_name.go.
+//   - Showing why a rule matches: inspect.go, describe.go.
+//   - Selecting causes and steps, and expanding recipes: guard.go, cause.go, step.go, remedy.go, procedure.go.
+//   - Filling in values: fill.go, line_values.go, run_on.go, command.go, command_values.go, shell.go.
+//   - Adapting commands to an installation: installation.go, action.go, host_variables.go.
+package rules
