@@ -106,15 +106,6 @@ func (m *Match) Capture(name string) string {
 // Fact returns the name of the fact and reports whether m is a fact rather than a signature match.
 func (m *Match) Fact() (string, bool) { return strings.CutPrefix(m.Signature, "fact:") }
 
-// CaptureMap returns the captured values in a new map, for use in templates.
-func (m *Match) CaptureMap() map[string]string {
-	k := make(map[string]string, len(m.Captures))
-	for _, c := range m.Captures {
-		k[c.Key] = c.Value
-	}
-	return k
-}
-
 // Position identifies a log line.
 type Position struct {
 	Source string

@@ -2,6 +2,7 @@ package process
 
 import (
 	"cmp"
+	"sort"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -115,4 +116,50 @@ func (p Period) CrashLoopAt(at time.Time) *diagnosis.CrashLoop {
 	return &diagnosis.CrashLoop{
 		Since: diagnosis.Time{Time: c.From}, Last: diagnosis.Time{Time: c.Last}, Count: c.Count, Reason: c.Reason,
 	}
+}
+
+// maxMissedTurns is how many of its usual intervals must pass without a crash before a slow loop is over.
+const maxMissedTurns = 2.5
+
+// A SlowLoop is a series of crashes that may be too far apart for a CrashLoop. The node recovers at every turn, so only
+// a failure that recurs with them shows that they belong together. The zero value is no loop.
+type SlowLoop struct {
+	Count    int
+	Interval time.Duration // the mean time from one turn to the next
+}
+
+// FindSlowLoop returns the loop that the crashes of some processes form during a failure, if they form one.
+func FindSlowLoop(all []*Lifetime, from, last time.Time) SlowLoop {
+	crashes := crashesBetween(all, from.Add(-event.Nearby), last.Add(event.Nearby))
+	turns := 0
+	for i, at := range crashes {
+		if i == 0 || at.Sub(crashes[i-1]) > event.Nearby { // a burst of crashes is one turn
+			turns++
+		}
+	}
+	if turns < MinLoopCrashes {
+		return SlowLoop{}
+	}
+	return SlowLoop{Count: len(crashes), Interval: crashes[len(crashes)-1].Sub(crashes[0]) / time.Duration(turns-1)}
+}
+
+// MayContinueAfter reports whether the next crash is not yet overdue after some time without a failure.
+func (s SlowLoop) MayContinueAfter(quiet time.Duration) bool {
+	return s.Count > 0 && float64(quiet) < maxMissedTurns*float64(s.Interval)
+}
+
+// crashesBetween returns the times at which processes crashed in a period.
+func crashesBetween(all []*Lifetime, from, to time.Time) (crashes []time.Time) {
+	next := sort.Search(len(all), func(i int) bool { return all[i].From.After(from) })
+	for _, l := range all[max(0, next-1):] {
+		if l.Ended.At.After(to) {
+			break
+		}
+		// If nothing dates the exit, it may have come at any time before the next start.
+		exitedEarlier := l.Ended.State != "" && l.Ended.At.Before(from)
+		if l.Crashes() > 0 && !exitedEarlier {
+			crashes = append(crashes, l.Ended.At)
+		}
+	}
+	return crashes
 }
