@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/clock"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
@@ -82,26 +83,21 @@ func exitedSilentlyAround(n *nodes.Node, at time.Time) bool {
 	})
 }
 
+// connectLogDelay is how much later than one end of a new connection the other end may log it.
+const connectLogDelay = 100 * time.Millisecond
+
 // wasConnected reports whether o's log shows it connected to n at a time.
 func (raft *Raft) wasConnected(o, n *nodes.Node, at time.Time) bool {
-	up := false
-	for _, m := range o.Significant {
-		if m.At.After(at.Add(100 * time.Millisecond)) {
+	for _, s := range raft.RaftSpans(o) {
+		if s.Time.Sub(at) > connectLogDelay {
 			break
 		}
-		switch {
-		case m.Effect == effect.Started || m.Effect == effect.Stopping:
-			up = false
-		case raftlog.FollowsLeader(m):
-			up = up || m.Capture("leader") == n.ID
-		case raft.set.PeerOf(m) != n:
-		case raftlog.ShowsPeerContact(m):
-			up = true
-		case raftlog.ShowsLostContact(m) && !m.At.After(at): // a disconnect just after at means it was still connected
-			up = false
+		hadEnded := !s.Until.IsZero() && !s.Until.After(at)
+		if s.Peer == n.Name && s.State == connection.Up && !hadEnded {
+			return true
 		}
 	}
-	return up
+	return false
 }
 
 // firstContactLoss returns the first line between two times in which o lost contact with n and did not reconnect

@@ -11,6 +11,8 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -87,8 +89,18 @@ func diagnoseLines(t *testing.T, matches, facts []*event.Match, more ...rules.Fi
 	if err != nil {
 		t.Fatal(err)
 	}
-	return decideLogs(set, solve.Input{Matches: matches, Facts: facts, Nodes: []diagnosis.Node{{Name: "r1"}},
+	s := finding.NewScope(set, solve.Input{Matches: matches, Facts: facts, Nodes: []diagnosis.Node{{Name: "r1"}},
 		NodeName: func(name string) string { return name }, End: func(string) time.Time { return matches[len(matches)-1].At }})
+	var starts []string
+	for _, m := range matches {
+		if m.Effect == effect.Started {
+			starts = append(starts, fmt.Sprintf("started@%s %s", m.Node, m.At.Sub(logtest.Start)))
+		}
+	}
+	if len(starts) > 0 { // only the history says when a process started
+		s.History = logtest.Build(starts...)
+	}
+	return decideScope(s)
 }
 
 // describeFindings returns "ID STATUS FROM[-UNTIL][ PATTERN][ stale][ <CAUSE]" for each finding, in order.

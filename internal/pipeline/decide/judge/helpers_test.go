@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"zlog/internal/base/testcase"
@@ -21,7 +22,14 @@ func each[T any](items []T, of func(T) any) []any { return testcase.Each(items, 
 
 var minute, newHistory = logtest.Minute, logtest.Build
 
-func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), log) }
+// newScope returns the scope of a log. It has a history only if a process starts in that log.
+func newScope(log string) *finding.Scope {
+	s := logtest.NewScope(testRules(), log)
+	if strings.Contains(log, "effect=started") {
+		s.History = newHistory(log)
+	}
+	return s
+}
 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 

@@ -18,6 +18,7 @@ type judge struct {
 	expected *expectedEventWindows
 
 	logs     map[string]*health.Log        // cache for logOf
+	silences map[string][]health.Outage    // by node; see longSilences
 	restarts []time.Time                   // cache for restartTimes
 	bugs     map[event.Position][]bugMatch // cache for bugMatches
 
