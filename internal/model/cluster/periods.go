@@ -14,9 +14,6 @@ import (
 // CompletePeriods adds to the periods of each controller its role, and what its peers saw while its own log is silent.
 // A member without a log gets periods too. The nodes' own periods must already be known.
 func (raft *Raft) CompletePeriods() {
-	for _, n := range raft.set.Nodes {
-		raft.addFrozenFacts(n)
-	}
 	raft.followMembers()
 	r := raft.roster
 	r.moments = r.momentsOfChange()
@@ -31,7 +28,8 @@ func (raft *Raft) CompletePeriods() {
 		mb := r.byNode[n]
 		if !slices.Contains(r.members, mb) { // its own lines may still show a role
 			mb = &member{node: n, isOutsider: true}
-			r.findPeriods(mb, nil)
+			raft.findStalls(mb)
+			r.findPeriods(mb, mb.stallBoundaries())
 		}
 		n.Periods = mb.periods
 	}
@@ -65,12 +63,9 @@ func (mb *member) ownPeriods() process.Periods {
 // stateAt returns the state of a member. Its own log comes first, and the other logs fill in what that leaves open.
 func (mb *member) stateAt(at time.Time) process.Period {
 	own := mb.ownPeriods().At(at)
-	pause, isPaused := covering(mb.pauses, at)
-	switch stall, isStalled := covering(mb.stalls, at); {
-	case isStalled:
-		return away(diagnosis.MemberStalled, stall.from, nil, own.Process)
-	case isPaused:
-		return away(diagnosis.MemberSilent, pause.from, pause.line, own.Process)
+	switch stalls := mb.stallsAt(at); {
+	case len(stalls) > 0:
+		return away(stalls[0].state, stalls[0].from, stalls[0].line, own.Process)
 	case own.IsProven():
 		return own
 	case own.Process == nil: // its log begins later, or was not provided

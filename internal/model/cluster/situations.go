@@ -225,6 +225,6 @@ func isBack(s *Snapshot, t *Trouble) bool {
 
 func isLastingAbsence(t *Trouble) bool {
 	wasPlanned := t.Subject.State == diagnosis.MemberStopped && t.IsOver()
-	_, wasPaused := covering(t.Subject.member.pauses, t.Snapshot.At)
+	wasPaused := t.Subject.member.wasPausedAt(t.Snapshot.At)
 	return (t.held >= minAbsence || wasPaused) && !wasPlanned
 }
