@@ -154,23 +154,3 @@ func (c *changeLine) describeLocal(node string) string {
 	}
 	return text
 }
-
-// FailureReasons returns the step and the reason of each kind of failure that accounts for a fifth or more of the
-// failed dials in a period. The hops of one dial may give different ones.
-func (n *Network) FailureReasons(from, to time.Time) map[string]bool {
-	var all []*observation
-	byWord := map[string][]*observation{}
-	for _, l := range n.orderedLogs {
-		for _, o := range selectDials(l.observations, false, from, to) {
-			all = append(all, o)
-			byWord[o.step] = append(byWord[o.step], o)
-			byWord[o.reason] = append(byWord[o.reason], o)
-		}
-	}
-	total := countDials(all)
-	found := map[string]bool{}
-	for word, failures := range byWord {
-		found[word] = 5*countDials(failures) >= total
-	}
-	return found
-}

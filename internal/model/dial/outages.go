@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"sync"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -55,13 +56,18 @@ type server struct {
 // that they fail for different causes. Services whose failures are too brief to report are left out.
 func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	var groups [][]*serviceOutage
+	seen := backendSet{services: map[string]bool{}, addresses: map[string]bool{}}
 	for _, service := range textutil.SortedKeys(c.byService) {
 		for _, o := range c.outagesOf(service, from, to) {
 			joined := []*serviceOutage{o}
+			if isAlone := seen.add(o); isAlone {
+				groups = append(groups, joined)
+				continue
+			}
 			groups = slices.DeleteFunc(groups, func(g []*serviceOutage) bool {
 				isRelated := slices.ContainsFunc(g, func(p *serviceOutage) bool { return !c.areIndependent(o, p) })
 				if isRelated {
-					joined = slices.Concat(g, joined)
+					joined = append(g, joined...)
 				}
 				return isRelated
 			})
@@ -70,25 +76,55 @@ func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	}
 	all := make([]Outage, len(groups))
 	for i, g := range groups {
-		all[i] = g[0].Outage
+		var others []Outage
 		for _, p := range g[1:] {
-			all[i] = all[i].Join(p.Outage)
+			others = append(others, p.Outage)
 		}
+		all[i] = g[0].Join(others...)
 	}
 	slices.SortStableFunc(all, func(a, b Outage) int { return a.From.Compare(b.From) })
 	return all
 }
 
-// Join returns the outage that consists of o and other.
-func (o Outage) Join(other Outage) Outage {
-	union := func(a, b []string) []string { return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b)))) }
-	o.Services, o.Nodes = union(o.Services, other.Services), union(o.Nodes, other.Nodes)
-	o.Failures = slices.SortedFunc(slices.Values(slices.Concat(o.Failures, other.Failures)), time.Time.Compare)
+// A backendSet sums up some outages, so that each of many refusing backends need not be compared with all the others.
+type backendSet struct {
+	services, addresses map[string]bool
+	hasOtherFault       bool // one of the outages is not at a known backend
+}
+
+// add adds o, and reports whether areIndependent is sure to hold for o and every outage before it.
+func (s *backendSet) add(o *serviceOutage) (isAlone bool) {
+	if !o.AtBackend || len(o.servers) == 0 {
+		s.hasOtherFault = true
+	}
+	isShared := s.services[o.Services[0]]
+	s.services[o.Services[0]] = true
+	for x := range o.servers {
+		isShared = isShared || s.addresses[x.address]
+		s.addresses[x.address] = true
+	}
+	return o.refused && !isShared && !s.hasOtherFault
+}
+
+// Join returns the outage that consists of o and others.
+func (o Outage) Join(others ...Outage) Outage {
+	if len(others) == 0 {
+		return o
+	}
+	o.Services, o.Nodes, o.Failures = slices.Clone(o.Services), slices.Clone(o.Nodes), slices.Clone(o.Failures)
+	for _, other := range others {
+		o.Services, o.Nodes = append(o.Services, other.Services...), append(o.Nodes, other.Nodes...)
+		o.Failures = append(o.Failures, other.Failures...)
+		o.AtBackend = o.AtBackend && other.AtBackend
+		o.Down = cmp.Or(o.Down, other.Down)
+		o.Opens = firstKnown(o.Opens, other.Opens)
+		o.Closes, o.Ended = event.Later(o.Closes, other.Closes), event.Later(o.Ended, other.Ended)
+	}
+	slices.Sort(o.Services)
+	slices.Sort(o.Nodes)
+	slices.SortFunc(o.Failures, time.Time.Compare)
+	o.Services, o.Nodes = slices.Compact(o.Services), slices.Compact(o.Nodes)
 	o.From, o.Last = o.Failures[0], o.Failures[len(o.Failures)-1]
-	o.AtBackend = o.AtBackend && other.AtBackend
-	o.Down = cmp.Or(o.Down, other.Down)
-	o.Opens = firstKnown(o.Opens, other.Opens)
-	o.Closes, o.Ended = event.Later(o.Closes, other.Closes), event.Later(o.Ended, other.Ended)
 	return o
 }
 
@@ -101,6 +137,7 @@ func (o Outage) Overlaps(other Outage) bool {
 func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
 	dials := c.outcomes(service)
 	failures := timesOf(dials, false)
+	index := sync.OnceValue(func() *timeIndex { return newTimeIndex(dials) })
 	spans := c.spansOf(service)
 	for i, s := range spans {
 		if s.last.Before(from) || s.from.After(to) {
@@ -121,7 +158,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 			o.Down = s.away.node
 		}
 		o.Nodes = c.Providers(service)
-		failed := selectDials(dials, false, o.From, o.Last)
+		failed := index().selectDials(false, o.From, o.Last)
 		atBackend := slices.DeleteFunc(slices.Clone(failed), func(k *observation) bool { return k.step != "server" })
 		for _, k := range atBackend {
 			if k.server != "" {
@@ -130,7 +167,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 			}
 		}
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
-		succeeded := selectDials(dials, true, o.From.Add(staggered), o.Last.Add(-staggered))
+		succeeded := index().selectDials(true, o.From.Add(staggered), o.Last.Add(-staggered))
 		o.total = 10*countDials(succeeded) <= countDials(failed)
 		if o.Last.Sub(o.From) >= minIncidentDuration || !o.Opens.IsZero() || c.hasFact(service) {
 			all = append(all, o)

@@ -82,9 +82,10 @@ func (n *Network) networkPool() health.Pool {
 
 // poolOf returns the pool of the failures among some dials.
 func poolOf(dials []*observation) health.Pool {
+	index := sync.OnceValue(func() *timeIndex { return newTimeIndex(dials) })
 	return health.Pool{
 		Failures: timesOf(dials, false),
-		Dials:    func(from, to time.Time) int { return countDials(selectDials(dials, false, from, to)) },
+		Dials:    func(from, to time.Time) int { return countDials(index().selectDials(false, from, to)) },
 	}
 }
 

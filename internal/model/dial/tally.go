@@ -194,9 +194,12 @@ func (n *Network) ServerAccepted(services []string, from, to time.Time) (fromAny
 	if len(failing) == 0 {
 		return false, false
 	}
-	accepted := selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait))
+	accepted := map[string][]*observation{} // by address
+	for _, o := range selectDials(n.outcomes(""), true, to.Add(-to.Sub(from)/4), to.Add(-routerWait)) {
+		accepted[o.server] = append(accepted[o.server], o)
+	}
 	for s := range failing {
-		for _, o := range accepted {
+		for _, o := range accepted[s.address] {
 			if at := (server{o.log, o.server}); s.is(at) {
 				fromAny, fromOther = true, fromOther || !failing[at]
 			}

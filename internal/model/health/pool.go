@@ -2,6 +2,7 @@ package health
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/data/event"
@@ -86,10 +87,31 @@ func (p Pool) isSustained(period Outage) bool {
 }
 
 // OutlastsBurst reports whether some failed dials, which must be in order, go on for longer than a restart explains.
-func OutlastsBurst(failures []Outage) bool {
-	return slices.ContainsFunc(SplitAtGaps(failures, DefaultLimit),
-		func(run []Outage) bool { return run[len(run)-1].Last.Sub(run[0].From) > RetryGap })
+func OutlastsBurst(failures []Outage) bool { return slices.ContainsFunc(NewRuns(failures), isLongRun) }
+
+// Runs are failed dials in order, divided wherever they pause.
+type Runs [][]Outage
+
+// NewRuns returns the runs of some failed dials, which must be in order.
+func NewRuns(failures []Outage) Runs { return SplitAtGaps(failures, DefaultLimit) }
+
+// OutlastBurstIn is like OutlastsBurst, for the failures that begin in [from, to).
+func (all Runs) OutlastBurstIn(from, to time.Time) bool {
+	next := sort.Search(len(all), func(i int) bool { return all[i][0].From.After(from) })
+	for _, run := range all[max(0, next-1):] {
+		first := sort.Search(len(run), func(i int) bool { return !run[i].From.Before(from) })
+		end := sort.Search(len(run), func(i int) bool { return !run[i].From.Before(to) })
+		if end == 0 {
+			break
+		}
+		if first < end && isLongRun(run[first:end]) {
+			return true
+		}
+	}
+	return false
 }
+
+func isLongRun(run []Outage) bool { return run[len(run)-1].Last.Sub(run[0].From) > RetryGap }
 
 // within returns those of some sorted times that are between the first and the last failure of e.
 func (e *Outage) within(times []time.Time) []time.Time {

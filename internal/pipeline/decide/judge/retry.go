@@ -130,12 +130,12 @@ func (j *judge) sustainedOutagesOf(sig *rules.Signature) []health.Outage {
 	if j.Rules.LayerOf(sig).Depth() < rules.BackendLayer.Depth() {
 		return nil
 	}
+	runs := health.NewRuns(health.Failures(j.Of(sig.ID)))
 	return slices.DeleteFunc(slices.Clone(j.sustained), func(o health.Outage) bool {
 		if j.Rules.LayerOf(sig) == rules.BackendLayer && !j.Dials.FailureReasons(o.From, o.Last)["server"] {
 			return true // the dials failed before they reached a backend
 		}
-		during := linesBetween(j.Of(sig.ID), o.From.Add(-event.Simultaneous), o.Last.Add(event.Simultaneous))
-		return !health.OutlastsBurst(health.Failures(during))
+		return !runs.OutlastBurstIn(o.From.Add(-event.Simultaneous), o.Last.Add(event.Simultaneous))
 	})
 }
 

@@ -2,6 +2,7 @@ package link
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -95,16 +96,17 @@ func (n *network) suspectsOf(g *group) []string {
 	if g.Fault != nil && !g.Fault.Observation {
 		return generic.Filter(g.Fault.Place.Names(), hasLog)
 	}
-	found := lead.Targets.Without(lead.Targets.OfKind(inventory.Service))
+	found := inventory.Set{}
+	maps.Copy(found, lead.Targets.Without(lead.Targets.OfKind(inventory.Service)))
 	for service := range lead.Targets.OfKind(inventory.Service) {
-		found = inventory.Union(found, service.Providers())
+		maps.Copy(found, service.Providers())
 	}
 	if observers := involvedObservers(lead); len(observers) <= maxSuspects {
-		found = inventory.Union(found, observers)
+		maps.Copy(found, observers)
 	}
 	for _, node := range n.History.Nodes {
 		if e := n.Inventory.Node(node.Name); lead.Class == "" && !lead.Own && e.Kind == inventory.Controller {
-			found = inventory.Union(found, inventory.NewSet(e))
+			found.Add(e)
 		}
 	}
 	return generic.Filter(found.Names(), hasLog)
