@@ -9,13 +9,13 @@ import (
 const (
 	// With the default of 100, loading the rules alone would trigger two collections.
 	maxGCPercent = 800
-	minGCPercent = 35
+	minGCPercent = 100
 	// heapTarget is the size to which the heap may grow between collections, within those percentages.
 	heapTarget = 136 << 20
 )
 
-// tuneGC makes the garbage collector favor speed while the heap is small, and memory once it is large. It sets the GC
-// percentage for the size of the live heap, and runs again after the next collection.
+// tuneGC makes the garbage collector favor speed while the heap is small, and keep its default pace once it is large.
+// It sets the GC percentage for the size of the live heap, and runs again after the next collection.
 func tuneGC() {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
