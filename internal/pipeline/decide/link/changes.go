@@ -156,7 +156,7 @@ func canFollowLocalChange(g *group, involved inventory.Set) bool {
 func unlinkedSinceRestart(h *hypothesis) answer {
 	start := h.n.Dials.UnlinkingRestart(h.g.start, h.g.last)
 	if start == nil {
-		return answer{is: no}
+		return no
 	}
 	h.Place, h.Trigger = inventory.NewSet(h.n.Inventory.Node(start.Node)), start
 	return yes.because(start, "%s had a link until it restarted, and none afterward", start.Node)
@@ -173,7 +173,7 @@ func beganToHost(h *hypothesis) answer {
 				return yes.because(c.Line, "%s had just begun to host %s", node, c.Service)
 			}
 		}
-		return answer{is: no}
+		return no
 	})
 }
 

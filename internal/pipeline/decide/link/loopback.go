@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -13,20 +14,20 @@ import (
 // isRefusedAtLoopback asks whether connections to one node are refused at a loopback address.
 func isRefusedAtLoopback(h *hypothesis) answer {
 	if h.class != rules.Refused || len(h.Place) != 1 || len(h.Edges) == 0 {
-		return answer{is: no}
+		return no
 	}
 	e := h.Edges[len(h.Edges)-1]
 	if host := h.n.dialedHost(e); inventory.IsLoopback(host) {
 		return yes.because(e.Line, "%s dialed the loopback address %s", e.Observer.Name, host)
 	}
-	return answer{is: no}
+	return no
 }
 
 // servedOthers asks whether the node was running, or another node connected to it as the failures began and logged no
 // loss of that connection. The log of an idle tunneler can end there.
 func servedOthers(h *hypothesis) answer {
 	running := wasRunning(h)
-	if running.is != notObserved {
+	if running.is != logic.Unknown {
 		return running
 	}
 	target := h.Place.Sorted()[0].Name

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -36,30 +37,28 @@ type question func(*hypothesis) answer
 // An answer is the reply to a question, with the fact behind it. A missing log, or a log that hides successes, answers
 // neither yes nor no.
 type answer struct {
-	is truth
+	is logic.Truth
 	finding.Fact
 }
 
-// A truth is yes, no, or not observed.
-type truth int
-
-const (
-	notObserved truth = iota
-	yes
-	no
+// The answers without a fact.
+var (
+	yes         = answer{is: logic.Yes}
+	no          = answer{is: logic.No}
+	notObserved = answer{is: logic.Unknown}
 )
 
-// because returns t as an answer, with a clause for --verbose and the line that shows it, which may be nil.
-func (t truth) because(line *event.Match, format string, args ...any) answer {
-	return answer{t, finding.Fact{Text: fmt.Sprintf(format, args...), Line: line}}
+// because returns a with a clause for --verbose and the line that shows it, which may be nil.
+func (a answer) because(line *event.Match, format string, args ...any) answer {
+	return answer{a.is, finding.Fact{Text: fmt.Sprintf(format, args...), Line: line}}
 }
 
 // plainly returns yes or no without a fact.
 func plainly(holds bool) answer {
 	if holds {
-		return answer{is: yes}
+		return yes
 	}
-	return answer{is: no}
+	return no
 }
 
 // names lists up to three entities in a sentence.
@@ -98,7 +97,7 @@ func (h *hypothesis) ofEach(about func(node string) answer) (a answer) {
 		if !e.Logged {
 			return notObserved.because(nil, "the log of %s was not provided", e.Name)
 		}
-		if a = about(e.Name); a.is != yes {
+		if a = about(e.Name); a.is != logic.Yes {
 			break
 		}
 	}
@@ -112,7 +111,7 @@ func ofAny(q question) question {
 		for _, e := range h.Place.Sorted() {
 			one := *h
 			one.Fault = &finding.Fault{Place: inventory.NewSet(e)}
-			if a := q(&one); a.is == yes {
+			if a := q(&one); a.is == logic.Yes {
 				return a
 			}
 		}
@@ -144,7 +143,7 @@ func rejectsAsUntimely(h *hypothesis) answer {
 			}
 		}
 	}
-	return answer{is: no}
+	return no
 }
 
 // lostSeveral asks whether one node lost at least three peers. The peers themselves can take 15 minutes to notice.
@@ -185,7 +184,7 @@ func dialsPeers(h *hypothesis) answer {
 func beganLate(h *hypothesis) answer {
 	half := h.g.start.Add(max(together, h.g.last.Sub(h.g.start)/2))
 	if slices.ContainsFunc(h.edges, func(e finding.Edge) bool { return h.Place[e.Target] && e.Line.At.Before(half) }) {
-		return answer{is: no}
+		return no
 	}
 	return yes.because(h.Edges[0].Line, "the connections to %s failed only late in the incident", names(h.Place))
 }
@@ -195,7 +194,7 @@ func endedEarly(h *hypothesis) answer {
 	from, to := h.middle()
 	goesOn := func(e finding.Edge) bool { return e.Line.LastAt.After(from) }
 	if to.Sub(from) < together || slices.ContainsFunc(h.Edges, goesOn) {
-		return answer{is: no}
+		return no
 	}
 	return yes.because(h.Edges[0].Line, "the connections to %s were refused only at first", names(h.Place))
 }
@@ -223,7 +222,7 @@ func usesProxy(h *hypothesis) answer {
 				}
 			}
 		}
-		return answer{is: no}
+		return no
 	})
 }
 
@@ -282,7 +281,7 @@ func keptRunning(h *hypothesis) answer {
 func wasRunning(h *hypothesis) answer {
 	own := keptRunning(h)
 	from, to := h.middle()
-	if own.is != notObserved || len(h.Place) != 1 || !to.After(from) {
+	if own.is != logic.Unknown || len(h.Place) != 1 || !to.After(from) {
 		return own
 	}
 	target := h.Place.Sorted()[0]
@@ -320,7 +319,7 @@ func fellSilent(h *hypothesis) answer {
 func worksOtherwise(h *hypothesis) answer {
 	a := keptRunning(h)
 	layers := layersAt(h.Place, h.edges)
-	if a.is != notObserved || layers[rules.RaftLayer] {
+	if a.is != logic.Unknown || layers[rules.RaftLayer] {
 		return a
 	}
 	watched := len(h.n.Inventory.Nodes().OfKind(inventory.Controller)) > 0
@@ -366,8 +365,8 @@ func lostEverywhere(h *hypothesis) answer {
 		return notObserved.because(nil, "no line says how the connections failed")
 	}
 	for _, a := range []answer{keptRunning(h), failsOnOnePort(h)} {
-		if a.is == no && h.class != "" {
-			return answer{yes, a.Fact}
+		if a.is == logic.No && h.class != "" {
+			return answer{logic.Yes, a.Fact}
 		}
 	}
 	return severalObservers(h)
@@ -413,8 +412,8 @@ func othersConnected(h *hypothesis) answer {
 // failsAlone asks whether the fault is on the side of the nodes that log the failures. It is if they fail on several
 // ports, or if other nodes still reach the same targets.
 func failsAlone(h *hypothesis) answer {
-	if a := failsOnOnePort(h); a.is == no && len(h.n.Nodes) > 1 {
-		return answer{yes, a.Fact}
+	if a := failsOnOnePort(h); a.is == logic.No && len(h.n.Nodes) > 1 {
+		return answer{logic.Yes, a.Fact}
 	}
 	from, to := h.middle()
 	for _, e := range h.peersOf(h.Place) {

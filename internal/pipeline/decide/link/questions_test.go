@@ -15,7 +15,7 @@ func (s *scenario) hypothesis() *hypothesis {
 // answerTo asks a question about the nodes that the failing connections have in common.
 func answerTo(q question) func(*scenario) any {
 	return func(s *scenario) any {
-		return map[truth]string{yes: "yes", no: "no", notObserved: "not observed"}[q(s.hypothesis()).is]
+		return map[logic.Truth]string{logic.Yes: "yes", logic.No: "no", logic.Unknown: "not observed"}[q(s.hypothesis()).is]
 	}
 }
 

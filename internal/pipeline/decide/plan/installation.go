@@ -18,7 +18,8 @@ type stepAdapter struct {
 	detector      *rules.InstallationDetector
 	installations map[string]rules.DetectedInstallation // by node name
 	nodes         []diagnosis.Node
-	crashed       []string // the cluster members that are down after a crash
+	crashed       []string                   // the cluster members that are down after a crash
+	recipes       map[string]*referredRecipe // cache for recipe
 }
 
 // detectInstallations records in r how each node is installed, if there are findings that it could matter for.

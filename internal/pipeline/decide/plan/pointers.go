@@ -38,16 +38,32 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 				if member, ok := a.affectedMember(st, about); ok && text == &st.Command {
 					return pointer + " --node " + member.Name + diagnosis.RecipeFlags([]diagnosis.Node{member})
 				}
-				return pointer + diagnosis.RecipeFlags(a.possibleTargets(m[1]))
+				return pointer + diagnosis.RecipeFlags(a.recipe(m[1]).targets)
 			})
 		}
 	}
 	// Without all its flags, the command would print only a request for them.
 	if m := recipePointer().FindStringSubmatch(st.Command); m != nil && a.set.Recipe(m[1]) != nil {
-		procedure := a.set.Procedure(a.set.Recipe(m[1]), rules.Target{})
-		st.Command = diagnosis.AddFlags(st.Command, diagnosis.MissingFlags(procedure.Steps))
+		st.Command = diagnosis.AddFlags(st.Command, diagnosis.MissingFlags(a.recipe(m[1]).steps))
 	}
 	return st
+}
+
+// A referredRecipe is what a reference needs to know about a recipe.
+type referredRecipe struct {
+	steps   []diagnosis.Step // with all their branches
+	targets []diagnosis.Node
+}
+
+// recipe expands a recipe once, because many findings refer to the same few.
+func (a *stepAdapter) recipe(id string) *referredRecipe {
+	if a.recipes == nil {
+		a.recipes = map[string]*referredRecipe{}
+	}
+	if a.recipes[id] == nil {
+		a.recipes[id] = &referredRecipe{a.set.Procedure(a.set.Recipe(id), rules.Target{}).Steps, a.possibleTargets(id)}
+	}
+	return a.recipes[id]
 }
 
 // affectedMember returns the controller on which a step declares an impact. A step without one may be about a peer, and
