@@ -51,6 +51,11 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			if words := strings.Fields(step.Do + " " + step.Danger + " " + step.Command); !strings.Contains(got, words[len(words)-1]) {
 				t.Errorf("%s: the end of the first step is not on the first screen:\n%s", dir, got)
 			}
+		} else if last.Result.Diagnoses[0].ID == "two-bootstrapped-clusters-joined" {
+			// The errors that the operator saw take the place of the lanes.
+			if !strings.Contains(got, "log not found") && !strings.Contains(got, "━") && !strings.Contains(got, "█") {
+				t.Errorf("%s: neither the error nor a lane is on the first screen:\n%s", dir, got)
+			}
 		} else if len(last.Result.Timeline.Lanes) > 0 && last.Result.Timeline.To.Sub(last.Result.Timeline.From.Time) > time.Second &&
 			!regexp.MustCompile(`(?m)^ \S+ +(\(\S+ +)?[│━≈█╳┅]{15}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)

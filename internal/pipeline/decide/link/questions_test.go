@@ -1,6 +1,10 @@
 package link
 
-import "testing"
+import (
+	"testing"
+
+	"zlog/internal/base/logic"
+)
 
 const linksFail = "a link 10-30 r1,r2>r3 silence resolved"
 
