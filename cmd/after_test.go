@@ -44,7 +44,7 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 	}{
 		{"recovery is logged", old, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
 		{"earlier report in a bundle", ticket, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
-		{"complete log", old, log, "election won", exitOK},
+		{"complete log", old, log, "ctrl1 applied a Raft entry", exitOK},
 		{"errors continue", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
 		{"no newer lines", old, copyLines(t, log, 1, 290), "Export the current logs.", exitError},
 		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitError},

@@ -53,7 +53,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			}
 		} else if last.Result.Diagnoses[0].ID == "two-bootstrapped-clusters-joined" {
 			// The errors that the operator saw take the place of the lanes.
-			if !strings.Contains(got, "log not found") && !strings.Contains(got, "━") && !strings.Contains(got, "█") {
+			if !regexp.MustCompile(`log not found|leadership lost|[━█]{15}`).MatchString(got) {
 				t.Errorf("%s: neither the error nor a lane is on the first screen:\n%s", dir, got)
 			}
 		} else if len(last.Result.Timeline.Lanes) > 0 && last.Result.Timeline.To.Sub(last.Result.Timeline.From.Time) > time.Second &&

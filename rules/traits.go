@@ -83,3 +83,9 @@ func (s *Set) findUsages() map[string]usage {
 	}
 	return all
 }
+
+// EndsWithProcess reports whether the lines of sig are about the state of one process, so that a later process that
+// runs well ends them. Stored data outlives the process.
+func (s *Set) EndsWithProcess(sig *Signature) bool {
+	return s.LayerOf(sig) == ProcessLayer && sig.Category != "storage"
+}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -84,10 +83,11 @@ func followUpHeadline(all []diagnosis.FollowUpFinding) (mark summary.Status, hea
 // followUpFinding writes one finding and the log line that shows its current status.
 func (t *textReport) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
 	title := label + ": " + x.Title
-	isNamed := func(node string) bool { return namesNode(x.Title, node) }
-	if len(x.Nodes) > 0 && !slices.ContainsFunc(x.Nodes, isNamed) &&
+	isNamed := func(node string) bool { return node == diagnosis.ThisNode || namesNode(x.Title, node) }
+	// The witnesses of a fault are many, and their logs may be missing now, so only a single node is worth naming.
+	if len(x.Nodes) == 1 && !slices.ContainsFunc(x.Nodes, isNamed) &&
 		!slices.ContainsFunc(t.r.Nodes, func(n diagnosis.Node) bool { return isNamed(n.Name) }) {
-		title += " (" + strings.Join(x.Nodes, ", ") + ")"
+		title += " (" + x.Nodes[0] + ")"
 	}
 	t.wrapped(mark, title, mark.style)
 	if t.o.Verbose {
@@ -95,9 +95,6 @@ func (t *textReport) followUpFinding(clock summary.Clock, mark span, label strin
 	}
 	if l := x.Line; l != nil {
 		at := l.Time
-		if x.Status == diagnosis.StillPresent && !l.Last.IsZero() {
-			at = l.Last
-		}
 		lead := span{fmt.Sprintf("    %s  %s  ", textutil.Escape(t.cite.Location(l.Source, l.Line)), clock.At(at)), dim}
 		if l.Label == "" || textutil.Width(lead.text) > t.width/2 {
 			t.line(lead)
@@ -111,8 +108,11 @@ func (t *textReport) followUpFinding(clock summary.Clock, mark span, label strin
 		} else if l.Text != "" {
 			t.wrapped(indentBy(6), "> "+textutil.Clip(textutil.Escape(summary.ReadableMessage(l.Text)), 2*t.width), dim)
 		}
+		if x.Status != diagnosis.Fixed && clock.At(l.Last) != clock.At(at) && !l.Last.IsZero() {
+			t.wrapped(indentBy(6), "Last logged at "+clock.At(l.Last)+".", dim)
+		}
 	}
-	if x.Wait != "" {
-		t.wrapped(indentBy(4), x.Wait, plain)
+	if note := x.Wait + x.Basis; note != "" {
+		t.wrapped(indentBy(4), note, plain)
 	}
 }

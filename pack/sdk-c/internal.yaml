@@ -293,6 +293,7 @@ signatures:
 
   - id: tun-device-poll-failed
     title: The tunneler stopped reading from its TUN device
+    layer: process
     category: clients
     severity: error
     program: sdk-c

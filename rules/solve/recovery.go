@@ -17,17 +17,10 @@ type PriorFinding struct {
 	Mentions func(string) bool // reports whether the report mentions a node, address or ID
 }
 
-// recoveredFacts describes the facts that show recovery.
-var recoveredFacts = map[string]string{
-	"fact:came-up":      "the process starts and keeps running",
-	"fact:joined-empty": "the controller starts with an empty Raft log and receives the leader's entries",
-	"fact:link-up":      "the connection is restored",
-}
 
-// FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order, and descriptions of
-// the lines that would show it. A condition that refers to the earlier log, such as the same peer, holds if the earlier
-// report mentions the value.
-func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match, words []string) {
+// FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order. A condition that
+// refers to the earlier log, such as the same peer, holds if the earlier report mentions the value.
+func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match) {
 	sv := newSolver(NewLogs(set, *c))
 	steps := recoverySteps(set, e.ID)
 	for i := range steps {
@@ -47,18 +40,9 @@ func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*ev
 				lines = append(lines, m)
 			}
 		}
-		for _, id := range st.See {
-			label := recoveredFacts[id]
-			if sig := set.Signature(id); sig != nil {
-				label = sig.Title
-			}
-			if label != "" && !slices.Contains(words, label) {
-				words = append(words, label)
-			}
-		}
 	}
 	slices.SortStableFunc(lines, event.ByTime)
-	return lines, words
+	return lines
 }
 
 // recoverySteps returns the steps that show that a finding is resolved: the resolved-by steps of a diagnosis, or the

@@ -20,6 +20,7 @@ type FollowUpFinding struct {
 	Status FollowUpStatus `json:"fate"`
 	Line   *Evidence      `json:"line,omitempty"` // the line that shows the status
 	Wait   string         `json:"wait,omitempty"` // if it is too early to tell, what to wait for
+	Basis  string         `json:"basis,omitempty"` // why it is resolved, if no single line shows that
 }
 
 // FollowUpStatus is the status of an earlier finding in later logs.

@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 )
 
 // currentTally counts the dials during the current outage of d.
@@ -43,19 +42,6 @@ func selectDials(all []*observation, ok bool, from, to time.Time) (selected []*o
 		}
 	}
 	return selected
-}
-
-// FirstSuccess returns the first line from a time on that shows a successful dial of a service, or nil. It has no text,
-// because that of successes is not kept.
-func (n *Network) FirstSuccess(service string, from time.Time) (first *event.Match) {
-	for _, o := range n.outcomes(service) {
-		if at := o.firstTime(); o.ok && !at.Before(from) && (first == nil || at.Before(first.At)) {
-			first = &event.Match{
-				Source: o.source, Line: o.line, Node: o.log.node.Name, Time: o.time, Last: o.time, At: at, Count: 1,
-			}
-		}
-	}
-	return first
 }
 
 // Successes returns the times, in order, at which dials of a service succeeded within a period. The result may have

@@ -165,7 +165,7 @@ func (c *Course) EndOccurrences() {
 // be over. It reports whether it did.
 func (c *Course) Reopen(effect time.Time) bool {
 	n := len(c.Occurrences)
-	if n == 0 || effect.Sub(c.Occurrences[n-1].End()) > lateFailure {
+	if n == 0 || effect.Sub(c.Occurrences[n-1].End()) > LateFailure {
 		return false
 	}
 	c.Occurrences = slices.Clone(c.Occurrences)

@@ -50,7 +50,7 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 	case state != "" && !survived:
 		return process.Ending{At: l.End.At, State: state, Basis: process.Logged, Line: l.End}
 	}
-	after := n.matchesBetween(last, next)
+	after := n.MatchesBetween(last, next)
 	// Its last line is at 08:00, and systemd logs "Main process exited" at 09:00.
 	if i := slices.IndexFunc(after, reportsExit); i >= 0 {
 		return process.Ending{At: after[i].At, State: diagnosis.MemberCrashed, Basis: process.Logged, Line: after[i]}
@@ -83,7 +83,7 @@ func (s *Set) endOf(n *Node, l *process.Lifetime, next time.Time, writes []time.
 // silentSince returns the time of the last line, matched or not, before the long silence that ends with a start. It
 // returns the zero time if there was no such silence.
 func (n *Node) silentSince(start time.Time) time.Time {
-	for _, m := range n.matchesBetween(start, start.Add(event.Simultaneous)) {
+	for _, m := range n.MatchesBetween(start, start.Add(event.Simultaneous)) {
 		if m.Silence > 0 {
 			return event.Earlier(m.At.Add(-m.Silence), start)
 		}
@@ -93,8 +93,8 @@ func (n *Node) silentSince(start time.Time) time.Time {
 
 func reportsExit(m *event.Match) bool { return m.Effect == effect.ServiceExited }
 
-// matchesBetween returns the node's matches from one time to another, inclusive.
-func (n *Node) matchesBetween(from, to time.Time) []*event.Match {
+// MatchesBetween returns the node's matches from one time to another, inclusive.
+func (n *Node) MatchesBetween(from, to time.Time) []*event.Match {
 	i := sort.Search(len(n.Matches), func(i int) bool { return !n.Matches[i].At.Before(from) })
 	rest := n.Matches[i:]
 	return rest[:sort.Search(len(rest), func(i int) bool { return rest[i].At.After(to) })]

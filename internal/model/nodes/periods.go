@@ -77,7 +77,7 @@ func (n *Node) neverFinishedStarting(l *process.Lifetime, before process.Period)
 	if l.Ended.State != diagnosis.MemberCrashed {
 		return false
 	}
-	cameUp := slices.ContainsFunc(n.matchesBetween(l.From, l.Ended.At), raftlog.ShowsStartupComplete)
+	cameUp := slices.ContainsFunc(n.MatchesBetween(l.From, l.Ended.At), raftlog.ShowsStartupComplete)
 	return l.Failed || l.Loop != nil || n.HasController && !cameUp && l.Ended.Basis == process.Logged
 }
 

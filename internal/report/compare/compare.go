@@ -1,22 +1,19 @@
-// Package compare determines from newer logs what became of the findings in an earlier report.
+// Package compare determines from newer logs what became of the findings in an earlier report. It identifies an
+// incident by its subjects (incident.go), asks package status how those are now (proof.go), and decides its fate with
+// one table (fates.go).
 package compare
 
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report/summary"
 	"zlog/rules"
 )
-
-// sameMessagePrefixLen is how many leading bytes two records must share to count as the same message.
-const sameMessagePrefixLen = 40
 
 type comparison struct {
 	rules      *rules.Set
@@ -44,20 +41,18 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		Findings: []diagnosis.FollowUpFinding{},
 		New:      []diagnosis.FollowUpFinding{},
 	}
+	var known []*diagnosis.Diagnosis
 	for _, d := range summary.Findings(earlier) {
-		f.Findings = append(f.Findings, c.outcome(d))
+		in := c.newIncident(d)
+		out := in.fate()
+		out.ID, out.Title, out.Nodes = d.ID, summary.Title(d), d.Nodes
+		f.Findings, known = append(f.Findings, out), append(known, in.sequels...)
 	}
 	for _, d := range summary.Findings(current.Result) {
-		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) || c.continues(&e, d) }
-		known := slices.ContainsFunc(earlier.Diagnoses, same)
-		isRecent := d.Last.After(c.earlierEnd) || isFromEvidence(d)
-		if !known && isRecent && d.Status != diagnosis.Resolved {
+		isRecent := d.Last.After(c.earlierEnd) || d.Status == diagnosis.Ongoing || isFromEvidence(d)
+		if isRecent && d.Status != diagnosis.Resolved && !slices.Contains(known, d) {
 			f.New = append(f.New, diagnosis.FollowUpFinding{
-				ID:     d.ID,
-				Title:  summary.Title(d),
-				Nodes:  d.Nodes,
-				Status: diagnosis.NewFinding,
-				Line:   latestEvidence(d),
+				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Status: diagnosis.NewFinding, Line: c.lastFailure(d),
 			})
 		}
 	}
@@ -73,46 +68,80 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	if singleNode && (nodes[0].ID == "" || earlier.ID == "") {
 		return nodes[0].Name
 	}
-	return cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, ""))
+	if name := cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, "")); name != "" {
+		return name
+	}
+	return c.writerOfQuotedLine(earlier.Name)
 }
 
-// outcome returns the status in the current logs of d, a finding from the earlier report.
-func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
-	if isFromEvidence(d) {
-		return c.evidenceOutcome(d)
+// writerOfQuotedLine returns the current node whose log has a line that the earlier report quotes from a node, or "". A
+// log on standard input has no name, and a redacted report has an alias.
+func (c *comparison) writerOfQuotedLine(node string) string {
+	type line struct {
+		signature string
+		millis    int64
 	}
-	for _, lead := range summary.Findings(c.current.Result) {
-		if !c.continues(d, lead) || !c.currentEnd.After(c.earlierEnd) {
-			continue
-		}
-		out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
-		switch lead.Status {
-		case diagnosis.Ongoing:
-			out.Status = diagnosis.StillPresent
-			out.Line = latestEvidence(lead)
-			return out
-		case diagnosis.Resolved:
-			out.Status = diagnosis.Fixed
-			out.Line = c.firstLineAfterResolution(lead)
-			return out
+	quoted := map[line]bool{}
+	for i := range c.earlier.Diagnoses {
+		for _, e := range c.earlier.Diagnoses[i].Evidence {
+			if e.Node == node && event.HasDate(e.Time.Time) {
+				quoted[line{e.Signature, e.Time.UnixMilli()}] = true
+			}
 		}
 	}
-	return c.logOutcome(d)
+	if len(quoted) == 0 {
+		return ""
+	}
+	for _, m := range c.current.History.Matches {
+		isKnown := func(n diagnosis.Node) bool { return n.Name == m.Node }
+		if quoted[line{m.Signature, m.Time.UnixMilli()}] && !slices.ContainsFunc(c.earlier.Nodes, isKnown) {
+			return m.Node
+		}
+	}
+	return ""
 }
 
-// continues reports whether a current finding leads the outage that was ongoing in the earlier report. Its lead may
-// have changed, and the earlier names may be aliases, so it goes by the start and the symptoms. Damage to a Raft
-// cluster outlasts its symptoms, and needs the proof that its rule asks for.
-func (c *comparison) continues(earlier, current *diagnosis.Diagnosis) bool {
-	isNetworkOutage := earlier.Layer != "" && rules.Layer(earlier.Layer) != rules.RaftLayer
-	lacksLogs := len(c.current.Result.Nodes) < len(c.earlier.Nodes)
-	if !isNetworkOutage || lacksLogs || earlier.Status != diagnosis.Ongoing {
-		return false
+// lastFailure returns the latest warning or error that d quotes or, if it has none, its latest line.
+func (c *comparison) lastFailure(d *diagnosis.Diagnosis) *diagnosis.Evidence {
+	lines := slices.DeleteFunc(slices.Clone(d.Evidence), func(e diagnosis.Evidence) bool { return !c.isSymptom(e) })
+	if len(lines) == 0 {
+		lines = d.Evidence
 	}
-	rulesOf := func(d *diagnosis.Diagnosis) []string { return append([]string{d.ID}, d.Explains...) }
-	startsWithIt := func(o diagnosis.Occurrence) bool { return o.From.Sub(earlier.From.Time).Abs() <= event.Nearby }
-	return textutil.Intersect(rulesOf(earlier), rulesOf(current)) &&
-		slices.ContainsFunc(current.Occurrences, startsWithIt)
+	if len(lines) == 0 {
+		return nil
+	}
+	latest := slices.MaxFunc(lines, func(a, b diagnosis.Evidence) int { return a.Last.Compare(b.Last.Time) })
+	return &latest
+}
+
+func (c *comparison) isSymptom(e diagnosis.Evidence) bool {
+	sig := c.rules.Signature(e.Signature)
+	return sig != nil && sig.Severity.Rank() >= diagnosis.Warning.Rank()
+}
+
+// cite converts a match to a citation. For a fact, it cites the last line that the fact is based on. Without a label,
+// it uses the title of the line's rule.
+func (c *comparison) cite(m *event.Match, label string) *diagnosis.Evidence {
+	if m == nil {
+		return nil
+	}
+	if _, isFact := m.Fact(); isFact && len(m.Because) > 0 {
+		m = m.Because[len(m.Because)-1]
+	}
+	if sig := c.rules.Signature(m.Signature); sig != nil {
+		label = cmp.Or(label, sig.Title)
+	}
+	e := diagnosis.Evidence{
+		Source: m.Source, Line: m.Quotable().Line, Label: label,
+		Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: m.Quotable().Time}, Last: diagnosis.Time{Time: m.Last},
+	}
+	r := diagnosis.Result{
+		Sources:   c.current.Result.Sources,
+		Diagnoses: []diagnosis.Diagnosis{{Evidence: []diagnosis.Evidence{e}}},
+	}
+	r.RestoreLineNumbers() // renumbers lines of logs that were read in reverse
+	return &r.Diagnoses[0].Evidence[0]
 }
 
 // analyzedUntil returns the end of the logs of a result, or that of its time range if that is earlier.
@@ -123,110 +152,10 @@ func analyzedUntil(r *diagnosis.Result) time.Time {
 	return r.End()
 }
 
-// logOutcome returns the status of d as far as the logs show it.
-func (c *comparison) logOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
-	var nodes []string
-	for _, n := range d.Nodes {
-		if name := c.nodeNames[n]; name != "" {
-			nodes = append(nodes, name)
-		}
-	}
-	since := lastSeen(d)
-	recurrence := c.latestRecurrence(d, nodes)
-	if recurrence != nil {
-		since = lastSeen(recurrence)
-		if recurrence.Status == diagnosis.Resolved {
-			since = recurrence.Until.Add(-time.Nanosecond) // include the line that ended it
-		}
-	}
-	out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
-	line, expected := c.findRecoveryLine(d, nodes, since)
-	rule := c.rules.Diagnosis(d.ID)
-	// The end of another problem that shares a symptom does not replace the rule's own proof of recovery.
-	otherProblemEnded := recurrence != nil && recurrence.Status == diagnosis.Resolved && recurrence.ID != d.ID
-	definesRecovery := rule != nil && len(rule.ResolvedBy) > 0
-	if otherProblemEnded && definesRecovery {
-		recurrence = nil
-	}
-	switch {
-	// A success between two crashes is no recovery, and the analysis of the newer logs has weighed it.
-	case recurrence != nil && recurrence.Status == diagnosis.Ongoing:
-		out.Status = diagnosis.StillPresent
-		out.Line = latestEvidence(recurrence)
-	case line != nil:
-		if rule != nil && rule.RecoveryLabel != "" {
-			line.Label = rules.Capitalize(rule.RecoveryLabel)
-		}
-		out.Status = diagnosis.Fixed
-		out.Line = line
-	case recurrence != nil && recurrence.Status != diagnosis.Resolved:
-		out.Status = diagnosis.StillPresent
-		out.Line = latestEvidence(recurrence)
-	case recurrence != nil && recurrence.Until.After(c.earlierEnd):
-		out.Status = diagnosis.Fixed
-		out.Line = c.firstLineAfterResolution(recurrence)
-	case d.Status == diagnosis.Resolved || recurrence != nil:
-		out.Status = diagnosis.AlreadyResolved
-	default:
-		out.Status = diagnosis.TooEarly
-		out.Wait = c.verificationAdvice(d, nodes, expected)
-	}
-	return out
-}
-
-// latestRecurrence returns the latest current finding that repeats d on one of nodes, or nil.
-func (c *comparison) latestRecurrence(d *diagnosis.Diagnosis, nodes []string) *diagnosis.Diagnosis {
-	var latest *diagnosis.Diagnosis
-	since := lastSeen(d)
-	for i := range c.current.Result.Diagnoses {
-		candidate := &c.current.Result.Diagnoses[i]
-		sharesNode := slices.ContainsFunc(candidate.Nodes, func(n string) bool { return slices.Contains(nodes, n) })
-		samePlace := len(d.Nodes) == 0 || sharesNode
-		if c.sameProblem(d, candidate) && lastSeen(candidate).After(since) && samePlace {
-			latest = candidate
-			since = lastSeen(candidate)
-		}
-	}
-	return latest
-}
-
-// sameProblem reports whether two findings have the same rule or share a symptom. Shorter logs may show the symptom
-// without its cause.
-func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
-	if was, is := earlier.FailingServices(), current.FailingServices(); earlier.Subject != current.Subject &&
-		len(was) > 0 && len(is) > 0 && !textutil.Intersect(was, is) {
-		return false
-	}
-	if slices.Contains(slices.Concat(current.IDLists(c.rules.AllIDs)...), earlier.ID) {
-		return true
-	}
-	isSymptom := func(e diagnosis.Evidence) bool {
-		sig := c.rules.Signature(e.Signature)
-		return sig != nil && sig.Severity.Rank() >= diagnosis.Warning.Rank()
-	}
-	return slices.ContainsFunc(earlier.Evidence, func(old diagnosis.Evidence) bool {
-		return isSymptom(old) && slices.ContainsFunc(current.Evidence, func(e diagnosis.Evidence) bool {
-			sameText := len(old.Text) > sameMessagePrefixLen &&
-				strings.HasPrefix(e.Text, old.Text[:sameMessagePrefixLen])
-			return slices.Contains(c.rules.AllIDs(e.Signature), old.Signature) || sameText && isSymptom(e)
-		})
-	})
-}
-
 // lastSeen returns when a problem last occurred. Unlike d.Last, it excludes the evidence of the recovery.
 func lastSeen(d *diagnosis.Diagnosis) time.Time {
 	if n := len(d.Occurrences); n > 0 {
 		return d.Occurrences[n-1].Last.Time
 	}
 	return d.Last.Time
-}
-
-func latestEvidence(d *diagnosis.Diagnosis) *diagnosis.Evidence {
-	var latest *diagnosis.Evidence
-	for i := range d.Evidence {
-		if e := &d.Evidence[i]; latest == nil || e.Last.After(latest.Last.Time) {
-			latest = e
-		}
-	}
-	return latest
 }

@@ -5,27 +5,25 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
-	"zlog/internal/report/summary"
 )
 
 // isFromEvidence reports whether a finding is a failed check on configurations, certificates or lists. Those describe
 // a state and have no time, so they are compared by running the check again.
 func isFromEvidence(d *diagnosis.Diagnosis) bool { return slices.Contains(evidence.CheckNames, d.ID) }
 
-// evidenceOutcome returns the status of a failed check from the earlier report.
-func (c *comparison) evidenceOutcome(d *diagnosis.Diagnosis) diagnosis.FollowUpFinding {
-	out := diagnosis.FollowUpFinding{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
-	check := evidence.Check(d.ID)
-	if failure := c.current.Evidence.Failure(check); failure != nil {
-		out.Status = diagnosis.StillPresent
-		out.Line = citedLine(&failure.Cited[0])
-	} else if cited := c.current.Evidence.Recovery(check, d.Nodes); cited != nil {
-		out.Status = diagnosis.Fixed
-		out.Line = citedLine(cited)
-	} else if out = c.logOutcome(d); out.Status == diagnosis.TooEarly {
-		out.Wait = "Include current copies of the configurations, certificates and lists that the earlier report used."
+// checkRanAgain applies to a failed check if the current input has the files that it reads.
+func (in *incident) checkRanAgain() *fate {
+	if !isFromEvidence(in.was) {
+		return nil
 	}
-	return out
+	check := evidence.Check(in.was.ID)
+	if failure := in.current.Evidence.Failure(check); failure != nil {
+		return &fate{Status: diagnosis.StillPresent, Line: citedLine(&failure.Cited[0])}
+	}
+	if cited := in.current.Evidence.Recovery(check, in.was.Nodes); cited != nil {
+		return &fate{Status: diagnosis.Fixed, Line: citedLine(cited)}
+	}
+	return nil
 }
 
 func citedLine(c *evidence.Citation) *diagnosis.Evidence {

@@ -50,14 +50,13 @@ func compareNames(a, b []string) (same, differ bool) {
 // succeeds reports whether a finding of another rule can have taken the place of was: it is one of its former
 // consequences or has the same place, services or lines, and began with or during it.
 func succeeds(was, d *diagnosis.Diagnosis) bool {
-	sameServices := was.Impact != nil && d.Impact != nil && textutil.Intersect(was.Impact.Services, d.Impact.Services)
-	samePlace := textutil.Intersect(was.Place, d.Place) || len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
+	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
 	sameLine := slices.ContainsFunc(was.Evidence, func(old diagnosis.Evidence) bool {
 		return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 			return e.Text != "" && e.Text == old.Text && e.Time.Equal(old.Time.Time)
 		})
 	})
-	related := slices.Contains(was.Explains, d.ID) || samePlace || sameServices || sameLine
+	related := was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed || sameLine
 	beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
 	includesIt := d.From.Before(was.From.Time) && d.Last.After(was.From.Time) &&
 		textutil.Intersect(was.FailingServices(), d.FailingServices()) // it is a relapse

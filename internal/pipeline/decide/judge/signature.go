@@ -138,7 +138,8 @@ func groupByNode(lines []*event.Match) map[string][]*event.Match {
 	return byNode
 }
 
-// addFatal adds to p the failures on one node that are not retried. Only a success line can end them.
+// addFatal adds to p the failures on one node that are not retried. Only a success line can end them or, if they are
+// those of a process, a good start.
 func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	if len(ms) == 0 {
 		return
@@ -147,11 +148,15 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	if op := j.Rules.Operation(sig.Operation); op != nil {
 		successes = j.Times(op.Success, nil)[ms[0].Node]
 	}
+	isObservable := len(successes) > 0
+	if j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
+		successes = slices.Concat(successes, j.goodStartsBetween(ms))
+		slices.SortFunc(successes, time.Time.Compare)
+	}
 	_, end := j.Span(ms[0].Node)
 	p.lines = append(p.lines, ms...)
 	p.confirmed = true
-	p.occurrences = append(p.occurrences,
-		health.PersistentOccurrences(health.Failures(ms), successes, len(successes) > 0, end))
+	p.occurrences = append(p.occurrences, health.PersistentOccurrences(health.Failures(ms), successes, isObservable, end))
 }
 
 // addRetried adds to p the outages among the failed attempts on one node, and adds the interruptions to j.Brief.

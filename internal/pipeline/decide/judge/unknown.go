@@ -31,6 +31,12 @@ func (j *judge) judgeUnknown(c *finding.Judged) {
 	begin, end = begin.Add(-g.FirstOffset), end.Add(-g.FirstOffset)
 	whole := event.Run{From: c.First.Time, Last: c.Last.Time, Count: g.Count}
 	c.Course = health.Counted(whole, isError && whole.IsNew(begin), end)
+	if c.Exits && len(g.Nodes) == 1 {
+		if starts := j.goodStartsBetween(ends); len(starts) > 0 && starts[len(starts)-1].After(whole.Last) {
+			crashes := []health.Outage{{From: whole.From, Last: whole.Last}}
+			c.SetOccurrences(health.PersistentOccurrences(crashes, starts, true, end))
+		}
+	}
 	c.Conditional = !c.Exits && c.Status != diagnosis.Ongoing
 	run := g.Runs.Lasting
 	run.From, run.Last = run.From.Add(-g.FirstOffset), run.Last.Add(-g.FirstOffset)

@@ -1,0 +1,57 @@
+package dial
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// SuccessAt returns a line that shows a successful dial of a service: the first from a time on or, if those dials were
+// folded into an earlier line, that line. It has no text, because that of successes is not kept.
+func (n *Network) SuccessAt(service string, from time.Time) *event.Match {
+	var found *observation
+	for _, o := range n.outcomes(service) {
+		if !o.ok {
+			continue
+		}
+		if found = o; !o.firstTime().Before(from) {
+			break
+		}
+	}
+	if found == nil {
+		return nil
+	}
+	return &event.Match{
+		Source: found.source, Line: found.line, Node: found.log.node.Name, Count: 1,
+		Time: found.time, Last: found.time, At: found.firstTime(), LastAt: found.firstTime(),
+	}
+}
+
+// LastFailure returns the line of the last failed dial of a service, or nil.
+func (n *Network) LastFailure(service string) *event.Match {
+	failures := n.ledgerOf(service).failures
+	if len(failures) == 0 {
+		return nil
+	}
+	last := failures[len(failures)-1]
+	line := n.cite(last.match)
+	line.LastAt = last.at
+	return line
+}
+
+// NextTerminator returns the first line from about a time on in which a service gets a terminator, or nil.
+func (n *Network) NextTerminator(service string, from time.Time) *event.Match {
+	i := slices.IndexFunc(n.registered, func(m *event.Match) bool {
+		return m.Capture("service") == n.names.Services.Name(service) && from.Sub(n.timeOf(m)) <= event.Simultaneous
+	})
+	if i < 0 {
+		return nil
+	}
+	return n.cite(n.registered[i])
+}
+
+// Scope reports what the reason for a failed dial concerns: only its client, or a missing terminator.
+func Scope(reason string) (isDenial, lacksHost bool) {
+	return slices.Contains(denials, reason), reason == "nobody-hosts"
+}

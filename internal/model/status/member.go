@@ -1,0 +1,68 @@
+package status
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/model/history"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
+)
+
+// A Member is a controller as part of its Raft cluster.
+type Member struct{ Name string }
+
+func (m Member) stateIn(hist *history.History, since time.Time) State {
+	var seen State // by the other members
+	for _, peer := range hist.Nodes {
+		for _, span := range slices.Backward(hist.RaftSpans(peer)) {
+			if span.Peer == m.Name || span.Instance == m.Name || strings.HasSuffix(span.Peer, ":"+m.Name) {
+				seen = later(seen, stateOfSpan(hist, peer.Name, span, since))
+				break
+			}
+		}
+	}
+	if seen.Condition == Failing {
+		since, seen.Says = seen.Line.LastAt, seen.Line.Node+" cannot reach "+m.Name
+	} else if seen.Condition == Working {
+		seen.Says = seen.Line.Node + " reached " + m.Name
+	}
+	n := hist.Node(m.Name)
+	if n == nil {
+		return seen
+	}
+	// A connection is not enough if the member's own log can show more: it may have no leader, or be rejected by it.
+	if own := ownState(hist, n, since); own.Condition != Unknown || seen.Condition == Working {
+		return own
+	}
+	return seen
+}
+
+// ownState returns what the log of a member shows after since. Only a leader with a quorum can make it apply an entry.
+func ownState(hist *history.History, n *nodes.Node, since time.Time) State {
+	var failure *event.Match
+	for _, m := range n.MatchesBetween(since, nodes.Never) {
+		if raftlog.ShowsNoLeader(m) && !m.InShutdown {
+			failure = m
+		}
+	}
+	if l := n.LastLifetime(); l != nil && l.CrashLine() != nil && l.CrashLine().LastAt.After(since) {
+		return State{Failing, l.CrashLine(), n.Name + " exited abnormally"}
+	}
+	since = event.Later(since, cmp.Or(failure, &event.Match{}).LastAt)
+	for _, stream := range n.Streams {
+		for _, entry := range stream.Applied {
+			if at := entry.At().Add(-n.Offset); at.After(since) {
+				line := lineAt(hist, n.Name, stream.Key.Source, entry.Line, at)
+				return State{Working, line, n.Name + " applied a Raft entry"}
+			}
+		}
+	}
+	if member := hist.Now().Find(n.Name); failure != nil && member != nil && member.Leaderless {
+		return State{Failing, failure, n.Name + " has no leader"}
+	}
+	return State{}
+}

@@ -1,0 +1,85 @@
+package status
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/model/history"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
+	"zlog/internal/model/raftlog"
+)
+
+// A Process is the program of a node. It works again once a later process stays up and does its work.
+type Process struct{ Node string }
+
+func (p Process) stateIn(hist *history.History, since time.Time) State {
+	n := hist.Node(p.Node)
+	if n == nil || n.LastLifetime() == nil {
+		return State{}
+	}
+	last := n.LastLifetime()
+	if crash := last.CrashLine(); crash != nil && crash.LastAt.After(since) {
+		return State{Failing, crash, p.Node + " exited abnormally"}
+	}
+	if start := last.StartLine(); start != nil && start.At.After(since) && ranWell(hist, n, last) {
+		return State{Working, start, p.Node + " started, stayed up and did its work"}
+	}
+	return State{}
+}
+
+// GoodStarts returns, in order, when a node started a process that stayed up and did its work. Each ends the failures
+// of the processes before it.
+func GoodStarts(hist *history.History, node string) (times []time.Time) {
+	n := hist.Node(node)
+	if n == nil {
+		return nil
+	}
+	for _, l := range n.Lifetimes {
+		if l.StartLine() != nil && ranWell(hist, n, l) {
+			times = append(times, l.From)
+		}
+	}
+	return times
+}
+
+// ranWell reports whether a process outlived its startup, and logged something that only a working process does.
+func ranWell(hist *history.History, n *nodes.Node, l *process.Lifetime) bool {
+	if l.Failed || l.Loop != nil {
+		return false
+	}
+	until := l.Ended.At
+	if l.Exit == process.ExitLogEnd && l.Ended.State == "" { // an idle process logs nothing, but a crash would show
+		until = event.Later(until, hist.End())
+	}
+	if until.Sub(l.From) < process.AssumeStartedAfter {
+		return false
+	}
+	if n.Kind() == diagnosis.Controller && l.Start != nil && !l.NeverRan {
+		return hasServed(n, l, until)
+	}
+	return hasConnected(n.Connections.After(l.From.Add(-1)), until)
+}
+
+// hasServed reports whether a controller completed its startup. One that waits for a lock only stays up.
+func hasServed(n *nodes.Node, l *process.Lifetime, until time.Time) bool {
+	return slices.ContainsFunc(n.MatchesBetween(l.From, until), raftlog.ShowsStartupComplete) ||
+		hasConnected(n.Connections.After(l.From), until)
+}
+
+func hasConnected(spans health.Spans, until time.Time) bool {
+	for _, s := range spans {
+		if s.Time.After(until) {
+			break
+		}
+		if s.State == connection.Up {
+			return true
+		}
+	}
+	return false
+}
+

@@ -1,0 +1,57 @@
+package status
+
+import (
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/history"
+)
+
+// A Service is the dials of one service.
+type Service struct {
+	Name string
+	// Clients are set if the failure concerned only them. The success of another client then proves nothing.
+	Clients []string
+	// LackedHost is set if the dials failed for want of a terminator. A new terminator then proves the recovery.
+	LackedHost bool
+}
+
+func (s Service) stateIn(hist *history.History, since time.Time) (state State) {
+	if len(s.Clients) == 0 {
+		return s.stateFor(hist, nil, since)
+	}
+	for _, name := range s.Clients {
+		client := hist.Dials.Client(name)
+		if client == nil {
+			continue
+		}
+		own := s.stateFor(hist, client, since)
+		if own.Condition == Failing {
+			return own
+		}
+		state = later(state, own)
+	}
+	return state
+}
+
+// stateFor returns the state of the service for one client, or for all if client is nil.
+func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, since time.Time) State {
+	dials := hist.Dials.Select(client, time.Time{})
+	failure := dials.LastFailure(s.Name)
+	hasFailed := failure != nil && failure.LastAt.After(since)
+	if hasFailed {
+		since = failure.LastAt
+	}
+	recovery := dials.RecoveryOf(s.Name, since, since)
+	if !recovery.Dialed.IsZero() {
+		return State{Working, dials.SuccessAt(s.Name, recovery.Dialed), "A dial to " + s.Name + " succeeded"}
+	}
+	needsOnlyHost := !recovery.At.IsZero() || s.LackedHost && !hasFailed
+	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost {
+		return State{Working, line, "Service " + s.Name + " got a terminator"}
+	}
+	if hasFailed {
+		return State{Failing, failure, "A dial to " + s.Name + " failed"}
+	}
+	return State{}
+}

@@ -1,0 +1,64 @@
+// Package status answers one question: does a service, a connection, a process or a cluster member work at the end of
+// the logs? It reads the history, and knows neither rules nor findings, so logs that begin at a repair can prove it.
+package status
+
+import (
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/model/history"
+)
+
+// A Subject is something that can work or fail: a Service, a Connection, a Process or a Member.
+type Subject interface {
+	stateIn(hist *history.History, since time.Time) State
+}
+
+// A Condition is how a subject is at the end of the logs.
+type Condition int
+
+// The conditions. Silence proves nothing, so a subject without a line is Unknown.
+const (
+	Unknown Condition = iota
+	Working
+	Failing
+)
+
+// A State is the condition of a subject, and the line that shows it.
+type State struct {
+	Condition
+	// Line is the first proof of a recovery, or the last failure. It is nil if the condition is unknown. The text of
+	// most successes is not kept.
+	Line *event.Match
+	Says string // what Line shows, as a sentence without its period
+}
+
+// Of returns the state of a subject at the end of the logs. Only the lines after since count, so that a success before
+// a known failure proves nothing.
+func Of(hist *history.History, s Subject, since time.Time) State {
+	var latest State
+	for _, part := range hist.Parts() {
+		latest = later(latest, s.stateIn(part.History, since))
+	}
+	return latest
+}
+
+// later returns the state whose line is the more recent.
+func later(a, b State) State {
+	if a.Line == nil || b.Line != nil && b.Line.LastAt.After(a.Line.LastAt) {
+		return b
+	}
+	return a
+}
+
+// lineAt returns a line of a node of which only the position is known. at is on the common clock.
+func lineAt(hist *history.History, node, source string, line int, at time.Time) *event.Match {
+	logged := at
+	if n := hist.Node(node); n != nil {
+		logged = at.Add(n.Offset)
+	}
+	return &event.Match{
+		Node: node, Source: source, Line: line, Time: logged, Last: logged, At: at, LastAt: at, Count: 1,
+	}
+}
+

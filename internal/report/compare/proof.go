@@ -1,0 +1,170 @@
+package compare
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/dial"
+	"zlog/internal/model/status"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// A tally is the states of some subjects of one kind.
+type tally struct {
+	working, failing []status.State
+	unknown          []status.Subject
+}
+
+func (t tally) allWork() bool { return len(t.working) > 0 && len(t.failing)+len(t.unknown) == 0 }
+
+func (in *incident) tally(subjects []status.Subject) (t tally) {
+	for _, s := range subjects {
+		switch state := status.Of(in.current.History, s, in.since); state.Condition {
+		case status.Working:
+			t.working = append(t.working, state)
+		case status.Failing:
+			t.failing = append(t.failing, state)
+		default:
+			t.unknown = append(t.unknown, s)
+		}
+	}
+	return t
+}
+
+// weighSubjects sets the state of the incident. It is failing if any subject is, and working if the subjects closest to
+// its cause are.
+func (in *incident) weighSubjects() {
+	services, connections := in.tally(in.services()), in.tally(in.connections())
+	processes, members := in.tally(in.processes()), in.tally(in.members())
+	if failing := slices.Concat(processes.failing, members.failing, services.failing); len(failing) > 0 {
+		in.state = failing[0]
+		return
+	}
+	var proof tally
+	switch {
+	case len(in.identity.Members) > 0:
+		proof = members
+		if in.lackedLeader() { // one applied entry proves a leader with a quorum, whichever members form it
+			proof.unknown = slices.DeleteFunc(proof.unknown,
+				func(s status.Subject) bool { return in.current.History.Node(s.(status.Member).Name) == nil })
+		}
+		if processes.allWork() && in.was.Members == nil {
+			proof = processes
+		}
+	case len(in.processes()) > 0:
+		proof = processes
+	case len(in.identity.Connections) > 0:
+		if len(connections.failing) > 0 {
+			in.state = connections.failing[0]
+			return
+		}
+		// The services can also work without a router that is still down, so they prove nothing about one.
+		if proof = in.withoutBackingOff(connections); !proof.allWork() && services.allWork() && !in.blamesRouter() {
+			proof = services
+		}
+	default:
+		proof = services
+	}
+	if in.lacking = proof.unknown; proof.allWork() {
+		in.state = proof.working[0]
+	}
+}
+
+// lackedLeader reports whether a node that logged the incident had no leader.
+func (in *incident) lackedLeader() bool {
+	return in.was.Members != nil && slices.ContainsFunc(in.was.Members.Members, func(m diagnosis.Member) bool {
+		return m.Leaderless && slices.Contains(in.nodes, in.nodeNames[m.Name])
+	})
+}
+
+// withoutBackingOff returns a tally of connections without those of which no line tells, if each node at fault has
+// restored another one. Its other peers may back off for an hour, or their logs may be missing.
+func (in *incident) withoutBackingOff(t tally) tally {
+	isBack := func(node string) bool {
+		return slices.ContainsFunc(in.connections(), func(s status.Subject) bool {
+			c := s.(status.Connection)
+			return (c.From == node || c.To == node) && !slices.Contains(t.unknown, s)
+		})
+	}
+	if len(in.identity.Places) > 0 && generic.Every(in.identity.Places, isBack) {
+		t.unknown = nil
+	}
+	return t
+}
+
+// blamesRouter reports whether the incident is a router's loss of its control channels, and no line shows one back.
+func (in *incident) blamesRouter() bool {
+	return slices.ContainsFunc(in.identity.Connections, func(c diagnosis.FailedConnection) bool {
+		return c.Kind == diagnosis.ControlChannel && slices.Contains(in.identity.Places, c.From) &&
+			!in.hasCarriedOn(c.From)
+	})
+}
+
+// hasCarriedOn reports whether the log of a router continues after the incident. One that is still down logs nothing,
+// and one that is still cut off logs its failed attempts.
+func (in *incident) hasCarriedOn(router string) bool {
+	n := in.current.History.Node(router)
+	return n != nil && n.Last.Sub(in.since) > event.Nearby && !n.LastPeriod().State.IsDown()
+}
+
+// services returns the services of the incident. The lines that it quotes say whose success counts.
+func (in *incident) services() (all []status.Subject) {
+	isClient := func(node string) bool { return slices.Contains(in.identity.Clients, node) }
+	var isDenial, lacksHost bool
+	for _, e := range in.was.Evidence {
+		line := finding.Parse(e.Text)
+		if line == nil {
+			continue
+		}
+		for _, m := range in.rules.Match(line) {
+			_, reason, _ := strings.Cut(m.Capture("why"), " ")
+			denied, unhosted := dial.Scope(reason)
+			isDenial, lacksHost = isDenial || denied, lacksHost || unhosted
+		}
+	}
+	for _, name := range in.identity.Services {
+		s := status.Service{Name: name, LackedHost: lacksHost}
+		if isDenial && generic.Every(in.identity.Places, isClient) {
+			s.Clients = in.identity.Clients
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+func (in *incident) connections() (all []status.Subject) {
+	for _, c := range in.identity.Connections {
+		all = append(all, status.Connection(c))
+	}
+	return all
+}
+
+func (in *incident) members() (all []status.Subject) {
+	for _, name := range in.identity.Members {
+		all = append(all, status.Member{Name: name})
+	}
+	return all
+}
+
+// processes returns the nodes of the incident if it is a failure of their processes, which a good start ends.
+func (in *incident) processes() (all []status.Subject) {
+	hasCrashed := slices.ContainsFunc(in.earlier.Nodes, func(n diagnosis.Node) bool {
+		return n.State == diagnosis.MemberCrashed && slices.Contains(in.was.Nodes, n.Name)
+	})
+	sig := in.rules.Signature(in.was.ID)
+	isOwn := rules.Layer(in.was.Layer) == rules.ProcessLayer
+	if sig != nil {
+		isOwn = in.rules.EndsWithProcess(sig)
+	}
+	if !hasCrashed && !isOwn || in.lacksLogs() {
+		return nil
+	}
+	for _, name := range in.nodes {
+		all = append(all, status.Process{Node: name})
+	}
+	return all
+}
