@@ -79,3 +79,14 @@ func TestAfter_FollowsAnOutageWhoseLeadChanges(t *testing.T) {
 		}
 	}
 }
+
+// The end of another incident of the same members does not repair their data.
+func TestAfter_DamageNeedsItsRepair(t *testing.T) {
+	t.Parallel()
+	old := filepath.Join(t.TempDir(), "old.json")
+	zlog(t, "", "diagnose", "../testdata/logs/two-bootstrapped-join", "-o", old)
+	withoutJoins := copyLines(t, "../testdata/logs/quorum-loss/ctrl1.log", 130, 400)
+	if out, _, code := zlog(t, "", "diagnose", "--after", old, withoutJoins); code != exitError {
+		t.Errorf("exit status %d, want %d:\n%s", code, exitError, out)
+	}
+}

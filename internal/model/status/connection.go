@@ -50,8 +50,11 @@ func (c Connection) seenBy(hist *history.History, name, peer string, since time.
 // stateOfSpan returns what the last span of a connection in the log of a node shows after since.
 func stateOfSpan(hist *history.History, node string, span *health.Span, since time.Time) State {
 	line := lineAt(hist, node, span.Source, span.Line, span.Time)
-	if span.Match != nil {
-		line.Text, line.Signature = span.Match.Text, span.Match.Signature
+	if m := span.Match; m != nil {
+		if m.InShutdown { // a process that is stopped closes its connections
+			return State{}
+		}
+		line.Source, line.Line, line.Text, line.Signature, line.Like = m.Source, m.Line, m.Text, m.Signature, m.Like
 	}
 	switch {
 	case span.State == connection.Up && span.Time.After(since):

@@ -71,7 +71,24 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 	if name := cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, "")); name != "" {
 		return name
 	}
+	if _, last := c.spanOf(earlier.Name); !last.IsZero() {
+		return earlier.Name
+	}
 	return c.writerOfQuotedLine(earlier.Name)
+}
+
+// spanOf returns the times of the first and the last current line of a node. A healthy log may match no rule at all,
+// and is then known only as a source.
+func (c *comparison) spanOf(node string) (first, last time.Time) {
+	if n := c.current.History.Node(node); n != nil {
+		return n.First, n.Last
+	}
+	for i := range c.current.Result.Sources {
+		if s := &c.current.Result.Sources[i]; s.Node == node && s.Last.After(last) {
+			first, last = s.First.Time, s.Last.Time
+		}
+	}
+	return first, last
 }
 
 // writerOfQuotedLine returns the current node whose log has a line that the earlier report quotes from a node, or "". A

@@ -75,7 +75,7 @@ func (in *incident) wasOver() *fate {
 
 // subjectsWork applies if, for example, the service that failed until 09:10 is dialed at 09:11.
 func (in *incident) subjectsWork() *fate {
-	if in.state.Condition != status.Working || in.needsRepair() || in.repeatsAfterStart() {
+	if in.state.Condition != status.Working || in.repeatsAfterStart() {
 		return nil
 	}
 	return &fate{Status: diagnosis.Fixed, Line: in.cite(in.state.Line, in.state.Says)}
@@ -116,7 +116,7 @@ func (in *incident) diagnosedAsOver() *fate {
 func (in *incident) ruleIsSatisfied() *fate {
 	hasSubjects := len(in.identity.Connections)+len(in.identity.Services) > 0
 	isWeak := in.rules.Diagnosis(in.was.ID) == nil && hasSubjects || in.state.Condition == status.Failing
-	if isWeak && !in.needsRepair() {
+	if isWeak {
 		return nil
 	}
 	line := in.declaredRecovery()
@@ -166,8 +166,8 @@ func (in *incident) attemptsStopped() *fate {
 		since = event.Later(since, in.repeat.LastAt)
 	}
 	isSilent := func(name string) bool {
-		n := in.current.History.Node(name)
-		return n != nil && n.Last.Sub(event.Later(n.First, since)) > overdue
+		first, last := in.spanOf(name)
+		return last.Sub(event.Later(first, since)) > overdue
 	}
 	if !generic.Every(in.nodes, isSilent) {
 		return nil

@@ -46,7 +46,9 @@ func (c *comparison) newIncident(d *diagnosis.Diagnosis) *incident {
 		}
 	}
 	in.repeat = in.lastRepeat()
-	in.weighSubjects()
+	if !in.needsRepair() { // damaged members can work, and can fail for other causes
+		in.weighSubjects()
+	}
 	return in
 }
 
@@ -57,8 +59,8 @@ func (in *incident) isContinuedBy(lead *diagnosis.Diagnosis) bool {
 		return false
 	}
 	other := lead.Identity()
-	// An incident that was over can only recur. Another fault of the same subjects is new.
-	if in.identity.Meets(other) && in.was.Status != diagnosis.Resolved {
+	// An incident that was over can only recur, and damage can only persist. Another fault of their subjects is new.
+	if in.identity.Meets(other) && isOpen(in.was) && !in.needsRepair() {
 		return true
 	}
 	beganTogether := slices.ContainsFunc(lead.Occurrences, func(o diagnosis.Occurrence) bool {

@@ -65,5 +65,8 @@ func (in *incident) mentions(value string) bool {
 		return identifies && slices.Contains(in.was.Nodes, n.Name)
 	}
 	inLine := func(e diagnosis.Evidence) bool { return strings.Contains(e.Text, value) }
-	return value != "" && (slices.ContainsFunc(in.earlier.Nodes, isNode) || slices.ContainsFunc(in.was.Evidence, inLine))
+	if value == "" {
+		return false
+	}
+	return slices.ContainsFunc(in.earlier.Nodes, isNode) || slices.ContainsFunc(in.was.Evidence, inLine)
 }

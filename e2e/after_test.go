@@ -1,0 +1,79 @@
+package e2e
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// writeEntries writes logs in the notation of testdata/rows, as "NODE: ENTRY, ENTRY; NODE: ENTRY", to a directory.
+func writeEntries(t *testing.T, logs string) string {
+	t.Helper()
+	messages := readRowFile[string](t, "messages")
+	messages["fatal"] = `{"level":"fatal","msg":"cannot sweep the spool"}`
+	fixture := rowFixture{Logs: map[string][]string{}}
+	for log := range strings.SplitSeq(logs, "; ") {
+		node, entries, _ := strings.Cut(log, ": ")
+		fixture.Logs[node] = strings.Split(entries, ", ")
+	}
+	dir := t.TempDir()
+	for name, text := range fixture.files(t, messages) {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestAfter_FateFollowsTheSubjects(t *testing.T) {
+	t.Parallel()
+	const (
+		backend = "db1: 07:00 tunneler-starts db1 er1, 09:00..09:10/20s backend-fails wiki connection_refused"
+		router  = "ctrl1: 07:00 controller-starts ctrl1, 07:01 router-accepted er1, 07:01 router-accepted er2, " +
+			"09:00 router-disconnected er1, 09:30 controller-runs"
+		api   = "anna: 07:00 tunneler-starts anna er1, 09:00..09:20/20s api-fails -111(connection_refused)"
+		crash = "er1: 07:00 router-starts er1, 09:00 fatal"
+	)
+	for name, c := range map[string]struct {
+		before, after string
+		want          diagnosis.FollowUpStatus
+	}{
+		"the service is dialed":     {backend, "db1: 09:12..09:20 dial-arrives wiki", diagnosis.Fixed},
+		"another service is dialed": {backend, "db1: 09:12..09:50 dial-arrives crm", diagnosis.TooEarly},
+		"one more dial fails":       {backend, "db1: 09:12 backend-fails wiki connection_refused", diagnosis.StillPresent},
+		"it fails in another way":   {backend, "anna: 09:12..09:20/20s no-terminator wiki", diagnosis.StillPresent},
+		"the router connects":       {router, "ctrl1: 09:40 router-accepted er1, 09:45 controller-runs", diagnosis.Fixed},
+		"another router connects":   {router, "ctrl1: 09:40 router-accepted er2, 11:00 controller-runs", diagnosis.TooEarly},
+		"steady retries stop":       {api, "anna: 09:21..10:30 tunneler-runs", diagnosis.Fixed},
+		"they only pause":           {api, "anna: 09:21..09:24 tunneler-runs", diagnosis.TooEarly},
+		"the next process stays up": {crash, "er1: 09:05 router-starts er1, 09:10 router-runs", diagnosis.Fixed},
+		"it has only just started":  {crash, "er1: 09:05 router-starts er1", diagnosis.TooEarly},
+		"it crashes again":          {crash, "er1: 09:05 router-starts er1, 09:08 fatal", diagnosis.StillPresent},
+	} {
+		saved := filepath.Join(t.TempDir(), "before.json")
+		runZlog(t, "", "diagnose", writeEntries(t, c.before), "-o", saved)
+		_, out, errOut := runZlog(t, "", "diagnose", "--after", saved, writeEntries(t, c.after), "-o", "json")
+		var f diagnosis.FollowUp
+		if err := json.Unmarshal([]byte(out), &f); err != nil {
+			t.Fatal(name, err, errOut)
+		}
+		if len(f.Findings) != 1 || f.Findings[0].Status != c.want || len(f.New) > 0 {
+			t.Errorf("%s: want only %s, got %s", name, c.want, unwrap(out))
+		}
+	}
+}
+
+func TestCrash_EndsWhenLaterProcessRunsWell(t *testing.T) {
+	t.Parallel()
+	const restarted = "er1: 07:00 router-starts er1, 09:00 fatal, 09:05 router-starts er1"
+	for logs, want := range map[string]bool{restarted + ", 09:10 router-runs": true, restarted: false} {
+		current, earlier := diagnoseJSON(t, "", writeEntries(t, logs)).Incidents()
+		if len(current)+len(earlier) != 1 || (len(earlier) == 1) != want {
+			t.Errorf("%s: %d current and %d earlier incidents; want resolved=%v", logs, len(current), len(earlier), want)
+		}
+	}
+}
