@@ -1,0 +1,1 @@
+"""The cases and the checks of lab/on-call/score."""
