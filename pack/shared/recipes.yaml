@@ -853,14 +853,34 @@ recipes:
       - confirm: Confirm that the cluster has a leader, and that every member is connected to it.
         command: '@cluster list'
         run-on: the leader
-        if: {known: cluster}
-      - confirm: Confirm that dials to {services} work. zlog then reports this finding as resolved on fresh logs.
-        if: {known: services}
+        if: {known: by-members}
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
-        if: {known: files}
-      - confirm: Confirm that the error has stopped. Export the logs again into a new directory, `after/`, and compare.
+        if: {known: by-files}
+      - confirm: Confirm the fix by running the failed command again.
+        if: {known: by-command}
+      - confirm: Confirm that {client|an affected client} can dial {services}. Its dials are logged on {hosts}.
+        if: {known: by-host-log}
+      - confirm: >-
+          Confirm that {client|an affected client} can dial {services}. A hosting tunneler logs a successful dial, but a
+          client may not.
+        if: {known: by-dial}
+      - confirm: >-
+          Confirm that {nodes} can start and stay up. After a few minutes, export the same logs into a new directory,
+          `after/`, and compare.
         command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
-        if: {unknown: [cluster, services, files]}
+        if: {known: by-start}
+      - confirm: Confirm that {from} connects to {to}. Export the same logs into a new directory, `after/`, and compare.
+        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
+        if: {known: by-connection}
+      - confirm: >-
+          Confirm that {nodes} can {operation|work without this error}. Export the same logs into a new directory,
+          `after/`, and compare.
+        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
+        if: {known: by-line}
+      - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {nodes|the affected host}.
+        if: {known: by-retry}
+      - confirm: Retry what failed, and confirm that the error does not recur on {nodes|the affected host}.
+        if: {known: by-absence}
 
   - id: recipe-find-past-cause # begins the plan of a resolved incident whose rule has nothing to investigate
     title: Find the cause of a resolved incident

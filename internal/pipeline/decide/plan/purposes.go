@@ -9,15 +9,11 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
-// The recipes for an incident whose rule has no step with their purpose.
-const (
-	confirmRecipe     = "recipe-confirm-fix"
-	investigateRecipe = "recipe-find-past-cause"
-)
+// investigateRecipe has the first step of a resolved incident whose rule has nothing to investigate.
+const investigateRecipe = "recipe-find-past-cause"
 
 // giveBackRecipe has the sentence that tells the reader that zlog can read the output of a step.
 const giveBackRecipe = "recipe-give-output-back"
@@ -48,7 +44,7 @@ func (d *draft) selectForResolved() {
 		withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm))
 	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
 	if d.leads() && d.AfterRecovery && !isExplained {
-		d.prepend(d.standardSteps(investigateRecipe)...)
+		d.prepend(d.investigation()...)
 	}
 }
 
@@ -68,7 +64,7 @@ func (d *draft) orderForOngoing() {
 	}
 	confirmations := generic.Filter(d.Remediation, withPurpose(diagnosis.ToConfirm))
 	if len(confirmations) == 0 && d.leads() {
-		confirmations = d.standardSteps(confirmRecipe)
+		confirmations = d.confirmation()
 	}
 	restores := generic.Filter(d.Remediation, withPurpose(diagnosis.ToRestore))
 	others := slices.DeleteFunc(d.Remediation, withPurpose(diagnosis.ToRestore, diagnosis.ToConfirm))
@@ -87,36 +83,28 @@ func (d *draft) offerToReadOutput() {
 	if i < 0 {
 		return
 	}
-	for _, offer := range d.standardSteps(giveBackRecipe) {
+	for _, offer := range d.recipeSteps(giveBackRecipe, nil) {
 		d.Remediation[i].Do = textutil.AppendSentence(d.Remediation[i].Do, offer.Do)
 	}
 }
 
-// standardSteps returns the steps of a recipe that fits any incident.
-func (d *draft) standardSteps(id string) []diagnosis.Step {
+// investigation returns the steps that look for the cause of any resolved incident.
+func (d *draft) investigation() []diagnosis.Step {
 	c := d.Finding
-	recipe := c.Scope.Rules.Recipe(id)
+	return d.recipeSteps(investigateRecipe, map[string]string{
+		"start": event.JournalTime(c.From.Add(-time.Minute)), "end": event.JournalTime(c.Until.Add(time.Minute)),
+		"place": listNames(d.Place),
+	})
+}
+
+// recipeSteps returns the steps of a recipe that fits any incident.
+func (d *draft) recipeSteps(id string, values map[string]string) []diagnosis.Step {
+	set := d.Finding.Scope.Rules
+	recipe := set.Recipe(id)
 	if recipe == nil {
 		return nil
 	}
-	values := map[string]string{
-		"start": event.JournalTime(c.From.Add(-time.Minute)), "end": event.JournalTime(c.Until.Add(time.Minute)),
-		"place": listNames(d.Place),
-	}
-	var services []string
-	if d.Impact != nil {
-		services = d.Impact.Services
-	}
-	switch {
-	case c.Kind == finding.Check:
-		values["files"] = "yes"
-	case d.Members != nil:
-		values["cluster"] = "yes"
-	case len(services) > 0:
-		values["services"] = listNames(services)
-	}
-	value := func(name string) string { return values[name] }
-	return c.Scope.Rules.Steps(recipe.Steps.Get(), value, rules.LineContext{})
+	return set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, rules.LineContext{})
 }
 
 // restoreConsequences puts first what restores the service after the ongoing consequences of an ongoing finding.

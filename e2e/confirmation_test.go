@@ -1,0 +1,43 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestConfirmation_CanSucceed(t *testing.T) {
+	t.Parallel()
+	const fromCLI = "error: The router was not added via the Edge API and cannot be updated\n"
+	crashed := workingNetwork()["ctrl1.log"] + "panic: runtime error: index out of range [1] with length 1\n\n" +
+		"goroutine 1 [running]:\nmain.main()\n\tmain.go:10 +0x1d\n"
+	rejected := workingNetwork()
+	for second := 0; second < 1200; second += 30 {
+		rejected["client.log"] += cLine(secondsAfterEight(second), "ERROR",
+			"conn[0.1/abc/Connecting](billing) failed to connect, reason=rejected by application")
+	}
+	first := func(stdin string, paths ...string) *diagnosis.Diagnosis {
+		return &diagnoseJSON(t, stdin, paths...).Diagnoses[0]
+	}
+	for name, c := range map[string]struct {
+		finding     *diagnosis.Diagnosis
+		want        string
+		offersAfter bool
+	}{
+		"a host that logs dials": {firstFinding(t, rejected), "dial billing. Its dials are logged on ", false},
+		"only a client's log":    {first(rejected["client.log"]), "dial billing. A hosting tunneler logs", false},
+		"an error of the CLI":    {first(fromCLI), "running the failed command again", false},
+		"a slow crash loop":      {first("", "testdata/raft/slow-crash-loop"), "without this error", true},
+		"a crash":                {first(crashed), "start and stay up", true},
+		"a running process":      {first("", "testdata/logs/never-initialized"), "does not recur on ctrl1", false},
+		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "laptop-17 connects to er2", true},
+		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "does not recur on ctrl1", false},
+		"a removed member":       {first("", "testdata/raft/removed-running"), "no longer running", false},
+	} {
+		last := c.finding.Remediation[len(c.finding.Remediation)-1]
+		if !strings.Contains(last.Do, c.want) || strings.Contains(last.Command, "--after") != c.offersAfter {
+			t.Errorf("%s: the last step is %q, with the command %q", name, last.Do, last.Command)
+		}
+	}
+}

@@ -1,0 +1,122 @@
+package plan
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// confirmRecipe has the last step of an ongoing incident whose rule has no confirmation.
+const confirmRecipe = "recipe-confirm-fix"
+
+// proofs are the ways to show that a fix worked. The first that applies selects the step of confirmRecipe with its
+// name. Only by-start, by-connection and by-line offer --after, which cannot succeed without a line that it accepts.
+var proofs = []struct {
+	name    string
+	applies func(*draft) bool
+}{
+	{"by-files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
+	{"by-command", (*draft).isErrorOfCLI},
+	{"by-members", func(d *draft) bool { return d.Members != nil }},
+	{"by-host-log", func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
+	{"by-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
+	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesSuccess() }},
+	{"by-connection", func(d *draft) bool { return len(d.Identity().Connections) > 0 && !d.hidesSuccess() }},
+	{"by-line", func(d *draft) bool { return d.hasSuccessLine() && !d.hidesSuccess() }},
+	{"by-retry", func(d *draft) bool { return d.operation() != "" }},
+	{"by-absence", func(*draft) bool { return true }},
+}
+
+// confirmation returns the step that names the operation to retry, and the log that will show it.
+func (d *draft) confirmation() []diagnosis.Step {
+	id := d.Identity()
+	values := map[string]string{
+		"nodes": listNames(d.Nodes), "services": listNames(id.Services),
+		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(),
+	}
+	if len(id.Clients) == 1 {
+		values["client"] = id.Clients[0]
+	}
+	if len(id.Connections) > 0 {
+		values["from"], values["to"] = id.Connections[0].From, id.Connections[0].To
+	}
+	for _, proof := range proofs {
+		if proof.applies(d) {
+			values[proof.name] = "yes"
+			break
+		}
+	}
+	return d.recipeSteps(confirmRecipe, values)
+}
+
+// operation returns what failed, such as "enroll an identity", or "" if the rule does not say.
+func (d *draft) operation() string {
+	if sig := d.Finding.Signature; sig != nil {
+		return sig.Operation
+	}
+	return ""
+}
+
+// hostsThatLog returns the nodes that have logged an incoming dial of the services, or nil if a service has none.
+func (d *draft) hostsThatLog(services []string) (hosts []string) {
+	h := d.Finding.Scope.History
+	if h == nil || h.Dials == nil {
+		return nil
+	}
+	for _, service := range services[:min(len(services), maxNamed)] {
+		known := len(hosts)
+		for _, n := range h.Nodes {
+			if _, logged := h.Dials.HostSuccesses(n.Name, service, n.Last); logged {
+				hosts = append(hosts, n.Name)
+			}
+		}
+		if len(hosts) == known {
+			return nil
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(hosts)))
+}
+
+// isErrorOfCLI reports whether the ziti CLI, which keeps no log, printed the error.
+func (d *draft) isErrorOfCLI() bool {
+	sig := d.Finding.Signature
+	return sig != nil && sig.Program == "cli"
+}
+
+// hidesSuccess reports whether a later log of the same nodes may show nothing of a success. A C client logs no
+// successful dial, a log level may hide all successes, and an unidentified program may have no log at all.
+func (d *draft) hidesSuccess() bool {
+	s := d.Finding.Scope
+	hides := func(node string) bool { return s.HidesSuccesses(node) || s.Node(node).Kind == diagnosis.UnknownKind }
+	return rules.Layer(d.Layer) == rules.DialLayer || generic.Every(d.Nodes, hides)
+}
+
+// hasCrashed reports whether the log of one of the nodes ends in a crash. For a process that is still running, staying
+// up would confirm nothing.
+func (d *draft) hasCrashed() bool {
+	return slices.ContainsFunc(d.nodes, func(n diagnosis.Node) bool {
+		return (n.State == diagnosis.MemberCrashed || n.CrashLoop != nil) && slices.Contains(d.Nodes, n.Name)
+	})
+}
+
+// hasSuccessLine reports whether a start or another known line ends the incident. Programs share operations, so the
+// success of a signature counts only if it is from the same program, or one of the nodes has logged it before.
+func (d *draft) hasSuccessLine() bool {
+	if rule := d.set.Diagnosis(d.ID); rule != nil {
+		return len(rule.ResolvedBy) > 0
+	}
+	sig := d.set.Signature(d.ID)
+	if sig == nil {
+		return false
+	}
+	isOwn := func(m *event.Match) bool { return slices.Contains(d.Nodes, m.Node) }
+	return d.set.EndsWithProcess(sig) || slices.ContainsFunc(d.set.Successes(sig), func(id string) bool {
+		success := d.set.Signature(id)
+		isSameProgram := success != nil && sig.Program != "" && success.Program == sig.Program
+		return isSameProgram || slices.ContainsFunc(d.Finding.Scope.Of(id), isOwn)
+	})
+}
