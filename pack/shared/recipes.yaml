@@ -853,9 +853,9 @@ recipes:
       - confirm: Confirm that the cluster has a leader, and that every member is connected to it.
         command: '@cluster list'
         run-on: the leader
-        if: {known: by-members}
+        if: {known: cluster}
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
-        if: {known: by-files}
+        if: {known: files}
       - confirm: Confirm the fix by running the failed command again.
         if: {known: by-command}
       - confirm: Confirm that {client|an affected client} can dial {services}. Its dials are logged on {hosts}.

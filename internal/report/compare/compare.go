@@ -5,6 +5,7 @@ package compare
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -45,7 +46,7 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	for _, d := range summary.Findings(earlier) {
 		in := c.newIncident(d)
 		out := in.fate()
-		out.ID, out.Title, out.Nodes = d.ID, summary.Title(d), d.Nodes
+		out.ID, out.Title, out.Nodes = d.ID, cmp.Or(out.Title, summary.Title(d)), d.Nodes
 		f.Findings, known = append(f.Findings, out), append(known, in.sequels...)
 	}
 	for _, d := range summary.Findings(current.Result) {
@@ -78,13 +79,17 @@ func (c *comparison) currentName(earlier *diagnosis.Node) string {
 }
 
 // spanOf returns the times of the first and the last current line of a node. A healthy log may match no rule at all,
-// and is then known only as a source.
+// and is then known only by the name of its file.
 func (c *comparison) spanOf(node string) (first, last time.Time) {
 	if n := c.current.History.Node(node); n != nil {
 		return n.First, n.Last
 	}
 	for i := range c.current.Result.Sources {
-		if s := &c.current.Result.Sources[i]; s.Node == node && s.Last.After(last) {
+		s := &c.current.Result.Sources[i]
+		isSameFile := func(old diagnosis.Source) bool {
+			return old.Node == node && filepath.Base(old.Name) == filepath.Base(s.Name)
+		}
+		if s.Node == "" && s.Last.After(last) && slices.ContainsFunc(c.earlier.Sources, isSameFile) {
 			first, last = s.First.Time, s.Last.Time
 		}
 	}

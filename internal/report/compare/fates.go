@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
 	"zlog/internal/model/status"
+	"zlog/internal/report/summary"
 	"zlog/rules"
 )
 
@@ -54,14 +55,16 @@ func (in *incident) nothingIsNewer() *fate {
 func (in *incident) stillDiagnosed() *fate {
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
 		isBrief := lastSeen(d).Sub(d.From.Time) <= health.LateFailure
-		isSameFault := d.ID == in.was.ID && d.ProvisionalAt.IsZero()
-		isAftermath := isBrief && !isSameFault && in.subjectsWork() != nil
+		isConcluded := in.rules.Diagnosis(d.ID) != nil || d.Severity == diagnosis.Critical
+		isFault := (isConcluded || d.ID == in.was.ID) && d.ProvisionalAt.IsZero()
+		isAftermath := isBrief && !isFault && in.subjectsWork() != nil
 		return d.Status == diagnosis.Ongoing && !isAftermath
 	})
 	if d == nil {
 		return nil
 	}
-	return &fate{Status: diagnosis.StillPresent, Line: in.lastFailure(d)}
+	// The subjects may now fail for another cause, so the earlier headline may no longer be true.
+	return &fate{Status: diagnosis.StillPresent, Title: summary.Title(d), Line: in.lastFailure(d)}
 }
 
 // wasOver applies to an incident that had ended before the earlier report, and has not recurred.
@@ -93,7 +96,7 @@ func (in *incident) diagnosedAsOver() *fate {
 	}
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
 		isProof := d.ID == in.was.ID || !in.needsRepair()
-		hasFailedSince := in.state.Condition == status.Failing && in.state.Line.LastAt.After(d.Until.Time)
+		hasFailedSince := in.endsFailing() && in.state.Line.LastAt.After(d.Until.Time)
 		return isProof && !hasFailedSince && lastSeen(in.was).Sub(d.Until.Time) <= event.Simultaneous
 	})
 	if d == nil || in.lacksLogs() && len(in.current.Result.Nodes) < len(in.earlier.Nodes) {
@@ -128,24 +131,31 @@ func (in *incident) ruleIsSatisfied() *fate {
 
 // stillFailing applies if the logs end with a failure of the incident, however few there are.
 func (in *incident) stillFailing() *fate {
-	isWithin := func(limit time.Duration, at time.Time) bool {
-		return at.After(in.earlierEnd) && in.currentEnd.Sub(at) <= limit
-	}
-	if in.state.Condition == status.Failing && isWithin(health.DefaultLimit, in.state.Line.LastAt) {
+	if in.endsFailing() {
 		return &fate{Status: diagnosis.StillPresent, Line: in.cite(in.state.Line, in.state.Says)}
 	}
 	// The other lines say nothing about the time after them, so they must be the last of the logs.
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
 		isUndated := !event.HasDate(d.Last.Time)
-		return isOpen(d) && (isUndated || isWithin(event.Nearby, lastSeen(d)))
+		return isOpen(d) && (isUndated || in.isInLast(event.Nearby, lastSeen(d)))
 	})
 	if d != nil {
 		return &fate{Status: diagnosis.StillPresent, Line: in.lastFailure(d)}
 	}
-	if in.repeat != nil && isWithin(event.Nearby, in.repeat.LastAt) {
+	if in.repeat != nil && in.isInLast(event.Nearby, in.repeat.LastAt) {
 		return &fate{Status: diagnosis.StillPresent, Line: in.cite(in.repeat, "")}
 	}
 	return nil
+}
+
+// endsFailing reports whether a subject failed in the last minutes of the logs, and has not worked since.
+func (in *incident) endsFailing() bool {
+	return in.state.Condition == status.Failing && in.isInLast(health.DefaultLimit, in.state.Line.LastAt)
+}
+
+// isInLast reports whether a time is after the earlier report, and within a period of the end of the logs.
+func (in *incident) isInLast(period time.Duration, at time.Time) bool {
+	return at.After(in.earlierEnd) && in.currentEnd.Sub(at) <= period
 }
 
 func isOpen(d *diagnosis.Diagnosis) bool { return d.Status != diagnosis.Resolved }

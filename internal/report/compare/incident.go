@@ -109,7 +109,7 @@ func (in *incident) lastRepeat() (last *event.Match) {
 	}
 	latest := in.earlierEnd
 	for _, m := range in.current.History.Matches {
-		if isSymptom[m.Signature] && m.LastAt.After(latest) && slices.Contains(in.nodes, m.Node) {
+		if isSymptom[m.Signature] && !m.InShutdown && m.LastAt.After(latest) && slices.Contains(in.nodes, m.Node) {
 			last, latest = m, m.LastAt
 		}
 	}

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"maps"
 	"slices"
 
 	"zlog/internal/base/generic"
@@ -19,9 +20,9 @@ var proofs = []struct {
 	name    string
 	applies func(*draft) bool
 }{
-	{"by-files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
+	{"files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
 	{"by-command", (*draft).isErrorOfCLI},
-	{"by-members", func(d *draft) bool { return d.Members != nil }},
+	{"cluster", func(d *draft) bool { return d.Members != nil }},
 	{"by-host-log", func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
 	{"by-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
 	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesSuccess() }},
@@ -38,6 +39,7 @@ func (d *draft) confirmation() []diagnosis.Step {
 		"nodes": listNames(d.Nodes), "services": listNames(id.Services),
 		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(),
 	}
+	maps.Copy(values, d.placeAndPeriod())
 	if len(id.Clients) == 1 {
 		values["client"] = id.Clients[0]
 	}

@@ -90,11 +90,16 @@ func (d *draft) offerToReadOutput() {
 
 // investigation returns the steps that look for the cause of any resolved incident.
 func (d *draft) investigation() []diagnosis.Step {
+	return d.recipeSteps(investigateRecipe, d.placeAndPeriod())
+}
+
+// placeAndPeriod returns the values that every general recipe can use.
+func (d *draft) placeAndPeriod() map[string]string {
 	c := d.Finding
-	return d.recipeSteps(investigateRecipe, map[string]string{
+	return map[string]string{
 		"start": event.JournalTime(c.From.Add(-time.Minute)), "end": event.JournalTime(c.Until.Add(time.Minute)),
 		"place": listNames(d.Place),
-	})
+	}
 }
 
 // recipeSteps returns the steps of a recipe that fits any incident.
