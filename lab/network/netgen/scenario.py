@@ -20,6 +20,10 @@ FALSE_CLAIMS = {
 }
 
 
+class UnsuitableNetworkError(Exception):
+    """The topology lacks something that an incident needs, so gen-network tries another."""
+
+
 class Kind(NamedTuple):
     name: str
     apply: Callable

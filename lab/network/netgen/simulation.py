@@ -194,6 +194,9 @@ class Simulation:
                 log_connected(node, t + 0.6)
                 for service in net.services_of(node):
                     log_hosting(service, t + 0.7)
+                for replica in (x for service in net.services for x in service.replicas if x.host is node):
+                    if not any(start <= t < end for start, end in replica.unbound):
+                        log_hosting(replica, t + 0.7)
 
 
 def log_hosting(service, t):
