@@ -36,6 +36,10 @@ var finders = []func(*division) []Subject{
 	(*division).byRecoveredMembers,
 	// A host is stopped at 09:00 and started at 09:30, and from then on its backend refuses every dial.
 	(*division).byPhase,
+	// A laptop's dials get no answer until 09:05, and from then on the host rejects them.
+	(*division).byEndedError,
+	// wiki has no terminators from 09:00, and the laptop that dials it goes offline at 09:04.
+	(*division).byAnsweredDials,
 	// er1 refuses connections from 09:00, and er2 from 09:40.
 	(*division).byRouter,
 	// The backends of wiki and crm refuse connections at the same time.
