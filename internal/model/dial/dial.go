@@ -235,7 +235,7 @@ func (n *Network) hostLogs(service string) []*processLog {
 		}
 	}
 	for _, o := range n.byService[service] {
-		if stepIndex(o.loggedBy) >= stepIndex("host") && !slices.Contains(hosts, o.log) {
+		if o.isAtHost() && !slices.Contains(hosts, o.log) {
 			hosts = append(hosts, o.log)
 		}
 	}

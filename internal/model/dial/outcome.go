@@ -3,12 +3,17 @@ package dial
 import (
 	"slices"
 	"time"
+
+	"zlog/internal/data/event"
 )
 
 const (
 	// connectTimeout is how long a hosting tunneler can wait for a backend server that does not answer. Linux gives up
 	// after six retransmissions, which take 127 to 135 seconds.
 	connectTimeout = 140 * time.Second
+	// rejectionDelay is how late a hosting tunneler logs that a backend server is unreachable or refuses a connection.
+	// Linux gives up on an unanswered ARP request after three seconds.
+	rejectionDelay = 5 * time.Second
 	// maxAttempts is how often one dial can arrive at a host: a controller tries each circuit twice by default.
 	maxAttempts = 2
 	// maxConcurrent limits how many earlier arrivals a timeout is compared with.
@@ -49,7 +54,8 @@ func (n *Network) markSuperseded() {
 	}
 	for _, observations := range n.byService {
 		supersedeUnanswered(observations)
-		supersedePending(observations)
+		n.supersedePending(observations)
+		supersedeRetried(observations)
 	}
 }
 
@@ -182,21 +188,38 @@ func (o *observation) discard(times []time.Time) {
 	}
 }
 
-// supersedePending marks the last arrivals of a host whose backend server has stopped answering, because its log ends
-// before they can time out. observations are those of one service, in order.
-func supersedePending(observations []*observation) {
-	waiting := map[*processLog]bool{} // the last outcome in that log is a timeout
+// supersedePending marks the last arrivals of a host whose dials have been failing, if their errors are not yet
+// overdue. observations are those of one service, in order.
+func (n *Network) supersedePending(observations []*observation) {
+	failing := map[*processLog]*observation{} // the last outcome in that log, if it is a failure
 	for _, o := range observations {
 		switch {
 		case o.loggedBy != "host" || o.superseded || o.folded:
 		case !o.ok:
-			waiting[o.log] = o.delay() > 0
-		case waiting[o.log] && o.log.node.Last.Sub(o.firstTime()) < connectTimeout:
+			failing[o.log] = o
+		case failing[o.log] != nil && n.mayStillFail(o, failing[o.log]):
 			o.superseded = true
 		default:
-			waiting[o.log] = false
+			delete(failing, o.log)
 		}
 	}
+}
+
+// mayStillFail reports whether the logs end before an arrival would have failed in the same way as an earlier dial.
+func (n *Network) mayStillFail(arrived, earlier *observation) bool {
+	at, host := arrived.firstTime(), arrived.log.node
+	waited := host.Last.Sub(at).Abs() // the clock may have been set back since
+	if earlier.delay() > 0 {
+		return waited < earlier.delay()
+	}
+	// A host whose dials work has nothing more to log, so only the other logs may show that time has passed.
+	if at.IsZero() || !host.IsUnplaced && event.Later(n.lastLine, n.around.End).Sub(at) > connectTimeout {
+		return false
+	}
+	if earlier.reason == "name-unknown" { // the resolver tries each of its servers in turn
+		return waited < routerWait
+	}
+	return waited < rejectionDelay
 }
 
 // isArrival reports whether o is a hosting tunneler's line about an incoming dial.

@@ -26,7 +26,7 @@ func hostLog(dials string) (lines []*event.Match) {
 		}
 		when = when.Add(time.Minute)
 	}
-	return lines
+	return endingAt(when, lines)
 }
 
 func describePeriods(n *Network) string {

@@ -20,6 +20,10 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		d.scope = "Only " + server + " is affected; the service's other addresses work."
 		return
 	}
+	if host := workingHost(d.failing, successes); host != nil {
+		d.scope = "Dials succeed through " + host.node.Label() + ", which also hosts the service."
+		return
+	}
 
 	unaffected, affected := clientsOf(successes), clientsOf(d.failing)
 	for client := range affected {

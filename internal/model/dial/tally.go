@@ -106,9 +106,7 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 			}
 		}
 	}
-	all = slices.DeleteFunc(all, func(o *observation) bool {
-		return o.superseded || end.Sub(o.firstTime()) < routerWait // the dial may have failed after the log ended
-	})
+	all = slices.DeleteFunc(all, func(o *observation) bool { return o.superseded || o.firstTime().After(end) })
 	return timesOf(all, true), logged
 }
 

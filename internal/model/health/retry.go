@@ -66,6 +66,7 @@ type Subject struct {
 // Dials is what all logs together show about the dials of a network. Package dial documents its methods.
 type Dials interface {
 	Recovery(*Outage) time.Time
+	Takeover(withdrawal *event.Match) time.Time
 	RouterReturned(failures Outage) bool
 	RouteSuccesses(lines []*event.Match) (times []time.Time, logged bool)
 	HostSuccesses(node, service string, end time.Time) (times []time.Time, logged bool)
@@ -142,6 +143,7 @@ func (r *Retries) prepare() {
 	r.excess = r.Noise.exceededBy(r.Lines, r.Log, r.familiar)
 	r.proven = r.Noise.exceededBy(r.Lines, r.Log, true)
 	for _, subject := range r.Subjects {
+		subject.Successes = r.withTakeover(subject)
 		track := r.track()
 		track.Successes = subject.Successes
 		lines := make([]*event.Match, 0, len(subject.Lines))
@@ -153,6 +155,20 @@ func (r *Retries) prepare() {
 		b.total = len(b.episodes) + len(b.isolated)
 		r.backlogs = append(r.backlogs, b)
 	}
+}
+
+// withTakeover returns the successes of a subject, and the time at which another host took over if it is a service
+// that the node no longer hosts.
+func (r *Retries) withTakeover(s Subject) []time.Time {
+	if !r.Granted || !r.Once {
+		return s.Successes
+	}
+	at := r.Dials.Takeover(s.Lines[len(s.Lines)-1])
+	if at.IsZero() {
+		return s.Successes
+	}
+	i, _ := slices.BinarySearchFunc(s.Successes, at, time.Time.Compare)
+	return slices.Insert(slices.Clone(s.Successes), i, at)
 }
 
 // untaken returns the episodes of all subjects that no row has taken, in order.

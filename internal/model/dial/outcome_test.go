@@ -1,0 +1,27 @@
+package dial
+
+import (
+	"testing"
+
+	"zlog/internal/data/event"
+)
+
+func TestRecoveryOf_DialIsPendingUntilItsErrorIsOverdue(t *testing.T) {
+	for _, c := range []struct {
+		reason, end string
+		recovered   bool
+	}{
+		{"refused", "08:10:00", false}, {"unreachable", "08:10:03", false}, {"refused", "08:10:06", true},
+		{"name-unknown", "08:10:20", false}, {"name-unknown", "08:10:40", true},
+		{"no-answer", "08:12:00", false}, {"no-answer", "08:12:30", true},
+	} {
+		n := newNetwork(endingAt(at(c.end), []*event.Match{
+			failedDial("host", 1, at("08:00:00"), "host", "server "+c.reason, "service wiki"),
+			failedDial("host", 2, at("08:05:00"), "host", "server "+c.reason, "service wiki"),
+			successfulDial("host", 3, at("08:10:00"), "host", "service wiki"),
+		})...)
+		if got := n.RecoveryOf("wiki", at("08:00:00"), at("08:05:00")).Dialed; got.IsZero() == c.recovered {
+			t.Errorf("%+v: recovered at %v", c, got)
+		}
+	}
+}
