@@ -21,6 +21,10 @@ func (s *Session) evaluate() {
 	if s.finished {
 		confirmAll(result.Diagnoses)
 	}
+	s.ledger.laggingSince = time.Time{}
+	if isLive := !s.evaluatedAt.IsZero() && !s.stopping; isLive {
+		s.ledger.laggingSince = laggingSince(result.Sources)
+	}
 	events, recheckAfter := s.ledger.Observe(result.Diagnoses, s.resolution, start)
 	s.recheckAfter = recheckAfter
 	if s.cfg.Observe != nil {

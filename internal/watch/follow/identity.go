@@ -13,6 +13,7 @@ import (
 const (
 	byCluster = 1 << iota
 	byStart
+	byPlace
 	byRule
 	bySubject
 )
@@ -21,10 +22,14 @@ const (
 // that explains an outage best changes as lines arrive, and one rule can report several outages.
 func resemblance(was, d *diagnosis.Diagnosis) int {
 	apart := d.From.Sub(was.From.Time).Abs()
-	sameServices, otherServices := compareNames(was.FailingServices(), d.FailingServices())
-	samePlace, otherPlace := compareNames(was.Place, d.Place)
-	// Subjects that differ from the start are one: a service's name has become known, or the blame has moved.
-	if otherServices && apart > event.Simultaneous || otherPlace && apart > event.Related {
+	before, now := was.Identity(), d.Identity()
+	samePlace := textutil.Intersect(before.Places, now.Places)
+	// Subjects that differ from the start are one: the blame has moved, or a service's name has become known.
+	if len(before.Places) > 0 && len(now.Places) > 0 {
+		if !samePlace && apart > event.Related {
+			return 0
+		}
+	} else if before.Differs(now) && apart > event.Simultaneous {
 		return 0
 	}
 	sameRule := was.ID == d.ID
@@ -37,18 +42,12 @@ func resemblance(was, d *diagnosis.Diagnosis) int {
 		}
 		return 0
 	}
-	return 1 + weigh(bySubject, sameServices || samePlace && sameRule) + weigh(byRule, sameRule) +
+	return 1 + weigh(bySubject, before.Meets(now)) + weigh(byPlace, samePlace) + weigh(byRule, sameRule) +
 		weigh(byStart, apart <= event.Nearby) + weigh(byCluster, was.Cluster == d.Cluster)
 }
 
-// compareNames reports whether two lists have a name in common, or have none although neither is empty.
-func compareNames(a, b []string) (same, differ bool) {
-	same = textutil.Intersect(a, b)
-	return same, !same && len(a) > 0 && len(b) > 0
-}
-
-// succeeds reports whether a finding of another rule can have taken the place of was: it is one of its former
-// consequences or has the same place, services or lines, and began with or during it.
+// succeeds reports whether a finding of another rule can have taken the place of was: one of its services still
+// fails, or the finding began with or during it and has one of its subjects, consequences or lines.
 func succeeds(was, d *diagnosis.Diagnosis) bool {
 	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
 	sameLine := slices.ContainsFunc(was.Evidence, func(old diagnosis.Evidence) bool {
@@ -58,17 +57,38 @@ func succeeds(was, d *diagnosis.Diagnosis) bool {
 	})
 	related := was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed || sameLine
 	beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
-	includesIt := d.From.Before(was.From.Time) && d.Last.After(was.From.Time) &&
-		textutil.Intersect(was.FailingServices(), d.FailingServices()) // it is a relapse
-	return related && d.Alarming() && (beganWithin || includesIt || d.From.Sub(was.From.Time).Abs() <= event.Related)
+	includesIt := d.From.Before(was.From.Time) && d.Last.After(was.From.Time) // it is a relapse
+	stillFails := was.Status == diagnosis.Ongoing && d.Status == diagnosis.Ongoing
+	if shareService(was, d) && (includesIt || stillFails) {
+		return d.Alarming()
+	}
+	return related && d.Alarming() && (beganWithin || d.From.Sub(was.From.Time).Abs() <= event.Related)
+}
+
+func shareService(a, b *diagnosis.Diagnosis) bool {
+	return textutil.Intersect(a.Identity().Services, b.Identity().Services)
+}
+
+// prolongs reports whether d keeps a service failing, without a pause, after the cause in ended is over.
+func prolongs(ended, d *diagnosis.Diagnosis) bool {
+	isCurrent := d.Status == diagnosis.Ongoing && d.Alarming() && d.Role != diagnosis.Consequence
+	return isCurrent && ended.Status == diagnosis.Resolved && d.From.Sub(ended.Until.Time) <= event.Simultaneous &&
+		shareService(ended, d)
 }
 
 // isOutgrownBy reports whether d is another problem than inc, and more severe than inc was when it was opened. Hooks
-// decide whom to page by the ID and the severity of an opening, so d needs one of its own.
+// decide whom to page by the ID and the severity of an opening, so d needs one of its own. Unless it is critical, a
+// finding with the same place and start is the same problem, of which the logs now show more effects.
 //
 //	member-down (warning)  O────────────────────R
 //	quorum-loss (critical)         O──────R
 func (inc *Incident) isOutgrownBy(d *diagnosis.Diagnosis) bool {
+	places := d.Identity().Places
+	isSameFault := len(places) > 0 && slices.Equal(places, inc.Last.Identity().Places) &&
+		d.From.Sub(inc.Last.From.Time).Abs() <= event.Nearby
+	if isSameFault && d.Severity != diagnosis.Critical {
+		return false
+	}
 	return d.ID != inc.Last.ID && d.ID != inc.OpenedAs && d.Severity.Rank() > inc.OpenedWith.Rank()
 }
 
@@ -141,7 +161,24 @@ func (l *Ledger) assign(ds []diagnosis.Diagnosis) assignment {
 		}
 		x.Last, x.Newest = *lead, p.incident.Newest
 	}
+	l.carryOver(a, ds)
 	return a
+}
+
+// carryOver moves each open incident whose cause is over to the unreported finding that keeps its services failing. A
+// closed incident takes its place, so that the former cause is no news.
+func (l *Ledger) carryOver(a assignment, ds []diagnosis.Diagnosis) {
+	for i := range ds {
+		ended, x := &ds[i], a.owner[&ds[i]]
+		for k := 0; x != nil && x.Open && k < len(ds); k++ {
+			if next := &ds[k]; a.owner[next] == nil && prolongs(ended, next) && !x.isOutgrownBy(next) {
+				former := l.add(ended.ID)
+				former.Last, former.Newest.Time = *ended, latestEvidenceTime(ended)
+				a.owner[ended], a.owner[next] = former, x
+				break
+			}
+		}
+	}
 }
 
 // leadOf returns the finding that leads the incident of d, which may be nil.

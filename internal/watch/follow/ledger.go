@@ -57,6 +57,9 @@ type Ledger struct {
 	Incidents map[string]*Incident `json:"incidents"` // under unique names, which mean nothing
 
 	waiting map[string]silence // provisional diagnoses that have not been reported, by ID and subject
+	// laggingSince is where the log that is furthest behind ends. It is zero if there is none to wait for.
+	laggingSince time.Time
+	firstDue     map[string]time.Time // when each diagnosis began to wait for that log, by ID and subject
 	// reportedUntil is how far an earlier version had read the logs. What had ended by then is no news.
 	reportedUntil time.Time
 }
@@ -89,6 +92,8 @@ func (l *Ledger) Observe(
 ) (events []Event, recheckAfter time.Duration) {
 	a := l.assign(ds)
 	due, recheckAfter := l.withholdProvisional(ds, a, now)
+	due, lagWait := l.awaitLaggingLogs(due, ds, a, now)
+	recheckAfter = sooner(recheckAfter, lagWait)
 	present := map[*Incident]bool{}
 	for _, merged := range a.merged { // even if their finding is still provisional
 		for _, x := range merged {
@@ -129,7 +134,7 @@ func (l *Ledger) Observe(
 		if x.missingSince.IsZero() {
 			x.missingSince = now
 		}
-		if wait := x.missingSince.Add(retractionDelay).Sub(now); wait > 0 {
+		if wait := x.missingSince.Add(l.absenceLimit()).Sub(now); wait > 0 {
 			recheckAfter = sooner(recheckAfter, wait)
 			continue
 		}

@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -46,7 +47,7 @@ func (l *Ledger) withholdProvisional(
 
 // hasWithheldDiagnosis reports whether the last evaluation had a provisional diagnosis, which later lines may still
 // disprove, that had no open incident.
-func (l *Ledger) hasWithheldDiagnosis() bool { return len(l.waiting) > 0 }
+func (l *Ledger) hasWithheldDiagnosis() bool { return len(l.waiting)+len(l.firstDue) > 0 }
 
 // confirmAll marks ds as final, once no more lines can arrive.
 func confirmAll(ds []diagnosis.Diagnosis) {
@@ -55,11 +56,5 @@ func confirmAll(ds []diagnosis.Diagnosis) {
 	}
 }
 
-// sooner returns the shorter of the delays current and wait. If current is zero, no delay has been set yet, and it
-// returns wait.
-func sooner(current, wait time.Duration) time.Duration {
-	if current == 0 {
-		return wait
-	}
-	return min(current, wait)
-}
+// sooner returns the shorter of two delays, of which zero stands for none.
+func sooner(a, b time.Duration) time.Duration { return min(cmp.Or(a, b), cmp.Or(b, a)) }

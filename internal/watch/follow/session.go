@@ -71,6 +71,7 @@ type Session struct {
 
 	newMatches int       // since the last evaluation
 	caughtUp   bool      // the lines that existed at the start have been read
+	stopping   bool      // this run waits for no more input
 	finished   bool      // no more input will arrive
 	logTime    time.Time // the latest timestamp in the logs
 
@@ -124,6 +125,7 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 	s.printPendingEvents()
 	s.loop(ctx)
+	s.stopping = true
 	for s.follower.Rescan(); s.printErr == nil && s.follower.Read(); { // include lines written before the signal
 	}
 	for _, src := range s.sources.active {

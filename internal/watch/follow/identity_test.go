@@ -1,0 +1,59 @@
+package follow
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// replay returns the events of some evaluations that are three seconds apart.
+func replay(l *Ledger, evaluations ...[]diagnosis.Diagnosis) string {
+	resolution := func(d *diagnosis.Diagnosis) string {
+		if d.Status == diagnosis.Resolved {
+			return "recovered"
+		}
+		return ""
+	}
+	var got []string
+	for i, ds := range evaluations {
+		events, _ := l.Observe(ds, resolution, at(3*i))
+		for _, e := range events {
+			got = append(got, fmt.Sprintf("%ds %s %s", 3*i, e.Event, e.Incident))
+		}
+	}
+	return strings.Join(got, ", ")
+}
+
+func TestLedger_OneOutageIsOneAlert(t *testing.T) {
+	failing := func(id, service string, since int) diagnosis.Diagnosis {
+		d := backendDown(id, service, since)
+		d.Status = diagnosis.Ongoing
+		return d
+	}
+	over := func(d diagnosis.Diagnosis, until int) diagnosis.Diagnosis {
+		d.Status, d.Last.Time, d.Until.Time = diagnosis.Resolved, at(until), at(until)
+		return d
+	}
+	first, next := failing("a", "crm", 0), failing("b", "crm", 900)
+	ended := over(first, 900)
+	mild, worse := first, failing("b", "crm", 0)
+	mild.Severity, mild.Place, worse.Place = diagnosis.Warning, []string{"er1"}, []string{"er1"}
+	const once, twice = "0s open a, 3s update a, 9s resolved a", "0s open a, 3s resolved a, 3s open b"
+	type all = [][]diagnosis.Diagnosis
+	for name, c := range map[string]struct {
+		evaluations all
+		want        string
+	}{
+		"the fault shows more effects":  {all{{mild}, {worse}, {worse}, {over(worse, 900)}}, once},
+		"another rule dates it later":   {all{{first}, {next}, {next}, {over(next, 1800)}}, once},
+		"another cause takes over":      {all{{first}, {ended, next}, {ended, next}, {ended, over(next, 1800)}}, once},
+		"the service worked in between": {all{{first}, {over(first, 600), next}}, twice},
+		"another service fails next":    {all{{first}, {ended, failing("b", "wiki", 900)}}, twice},
+	} {
+		if got := replay(NewLedger(), c.evaluations...); got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
