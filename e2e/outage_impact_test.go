@@ -217,7 +217,7 @@ func TestImpact_LaptopWakesAsTheLogsEnd(t *testing.T) {
 		logs["client.log"] += cLine(secondsAfterEight(9000+5*i), "WARN",
 			"ctrl[https://ctrl.example:1280] request[/version] failed: -3008(unknown node or service)")
 	}
-	if r := diagnoseFiles(t, logs); r.Verdict != diagnosis.Healthy || r.Interruptions == nil {
+	if r := diagnoseFiles(t, logs); r.Reason != diagnosis.EndsFailing || r.Interruptions == nil {
 		t.Errorf("in a network: %s", describeDecision(r))
 	}
 	if r := diagnoseFiles(t, dialLogs{"client.log": logs["client.log"]}); r.Verdict != diagnosis.Problem {

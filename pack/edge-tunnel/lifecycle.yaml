@@ -28,6 +28,18 @@ signatures:
       match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
       no-match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
 
+  - id: identity-file-found
+    title: Tunneler found an identity file
+    category: clients
+    severity: info
+    when: [{msg: '{quote:identity-file-found}'}]
+    capture: {name: {field: msg, regex: 'file: (.*)'}}
+    harmless-note: This is a routine message.
+    meaning: The file is in the tunneler's identity directory, and has not been read yet.
+    samples:
+      match: ['(7)[        0.010]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() loading identity file: till.json']
+      no-match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
+
   - id: identity-loaded
     title: Tunneler loaded an identity
     category: clients
@@ -97,7 +109,7 @@ signatures:
     operation: start a tunneler
     texts:
       - {text: Ziti C SDK version %s @%s(%s) starting at (%s.%s), quote: tunneler-starting} # ziti-sdk-c/library/utils.c
-      - 'loading identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.19.2
+      - {text: 'loading identity file: %s', quote: identity-file-found} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.19.2
       - {text: 'identity[%s] loaded', quote: identity-loaded} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
     capture: [version, identity]
     meaning: The tunneler is loading an identity. In the middle of a log, this indicates a restart.
@@ -270,12 +282,12 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
+      The tunneler found {identity.file|its identity file}, but logged neither that it loaded nor an error. Without an
       identity, a tunneler cannot dial or host services.
     cause: The file is probably unreadable, truncated or not valid JSON.
     remedy:
       - check: Check that the identity file is complete, and that the tunneler's user can read it.
-        command: sudo ls -l {wait.file|the identity file}
+        command: sudo ls -l {identity.file|the identity file}
         run-on: '{node}'
       - repair: If it is damaged, restore it from a backup, or enroll the identity again.
       - repair: Restart the tunneler.
@@ -283,7 +295,7 @@ diagnoses:
         run-on: '{node}'
         warning: restarting drops the connections of the tunneler's other identities.
     confirm:
-      - command: sudo ls -l {wait.file|the identity file}
+      - command: sudo ls -l {identity.file|the identity file}
         expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user
     alternatives:
       - cause: The log was cut off during startup.
@@ -296,19 +308,30 @@ diagnoses:
       - confidence: likely
         blame: [node]
         steps:
-          - {see: identity-awaited, at: node, as: wait}
-          - {see: tunneler-starts, at: node, as: start, within: {of: wait, from: -10s, to: 0s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: start, before: wait}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: 0s, to: 10s}}
+          - {see: identity-awaited, at: node, as: identity}
+          - {see: tunneler-starts, at: node, as: start, within: {of: identity, from: -10s, to: 0s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: start, before: identity}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: identity, from: 0s, to: 10s}}
+      # A tunneler that knows the identity from an earlier run does not log that it awaits it.
+      - name: identity known from an earlier run
+        confidence: likely
+        summary: >-
+          The tunneler found {found.name|its identity file}, but logged neither that it loaded nor an error. Without an
+          identity, a tunneler cannot dial or host services.
+        blame: [node]
+        steps:
+          - {see: identity-file-found, at: node, as: found}
+          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: found, within: {of: found, from: 0s, to: 10s}}
+          - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: found, from: -1s, to: 1m}}
       # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
       # step, by which time it has normally loaded its identities.
       - name: log ends after startup
         confidence: possible
         headline: 'Tunneler {node} may have failed to load its identity'
-        summary: 'The tunneler found {wait.file|its identity file}, but the log ends before it is loaded.'
+        summary: 'The tunneler found {identity.file|its identity file}, but the log ends before it is loaded.'
         blame: [node]
         steps:
-          - {see: identity-awaited, at: node, as: wait}
-          - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
-          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}
+          - {see: identity-awaited, at: node, as: identity}
+          - {see: tunneler-starts, at: node, within: {of: identity, from: -10s, to: 0s}}
+          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: identity, within: {of: identity, from: 0s, to: 10s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: identity}

@@ -27,6 +27,7 @@ const (
 // The reasons for which usable input is inconclusive.
 const (
 	TooShort      Reason = "too-short"
+	EndsFailing   Reason = "ends-failing" // the logs end during failures that are not yet an outage
 	UnknownErrors Reason = "unknown-errors"
 	FilesSkipped  Reason = "files-skipped"
 	NodeCrashed   Reason = "node-crashed" // a node crashed, and no finding reports it
@@ -45,7 +46,7 @@ func (r Reason) Verdict() Verdict {
 
 // Inconclusive reports whether the input was usable and nothing was found, but a problem cannot be ruled out.
 func (r Reason) Inconclusive() bool {
-	return r == TooShort || r == UnknownErrors || r == FilesSkipped || r == NodeCrashed
+	return r == TooShort || r == EndsFailing || r == UnknownErrors || r == FilesSkipped || r == NodeCrashed
 }
 
 // HasLimitation reports whether the input has the limitation with the given ID.

@@ -110,24 +110,6 @@ func (n *Network) HostSuccesses(node, service string, end time.Time) (times []ti
 	return timesOf(all, true), logged
 }
 
-// Unrecovered returns a tally for each service whose last dials failed. Those failures must be within an hour of end,
-// the end of the logs, or must have lasted for minutes.
-func (n *Network) Unrecovered(end time.Time) (all []diagnosis.DialTally) {
-	const minLastingDials = 5
-	for _, service := range textutil.SortedKeys(n.byService) {
-		p := n.lastPeriod(service)
-		if !p.endsFailing() {
-			continue
-		}
-		failures := selectDials(n.outcomes(service), false, p.From, p.Last)
-		lasted := p.Failures.Failed >= minLastingDials && !n.seriesOf(failures).IsTwoBursts()
-		if lasted || end.Sub(p.Last) <= maxIncidentAge {
-			all = append(all, p.Failures)
-		}
-	}
-	return all
-}
-
 // ServicesCutOff returns the services with at least three dials, within a period, that failed on one of some nodes
 // because a connection was down. The line about such a dial often leaves the service to another log. If linksDown is
 // set, a dial that found no path counts on any node.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -34,6 +35,7 @@ type Retries struct {
 	Expected  func(*Outage) bool      // reports whether a planned event excuses an episode
 
 	backlogs   []*backlog            // one for each of Subjects
+	excused    []Outage              // the episodes for which Expected holds
 	excess     map[*event.Match]bool // lines above the noise rate, or in too short a log to tell
 	proven     map[*event.Match]bool // lines above the noise rate
 	familiar   bool                  // the failure has recovered several times before
@@ -89,8 +91,9 @@ type Problem struct {
 }
 
 // Judge splits the failures into episodes, and applies the table alarms. It returns the problems of each subject, in
-// order, and the episodes that are no problem. Episodes that a planned event excuses are in neither.
-func (r Retries) Judge() (problems [][]Problem, interruptions []Outage) {
+// order, and the episodes that are no problem. Episodes that a planned event excuses are in neither. unsettled
+// are the episodes, excused or not, that are neither a problem nor noise, and that nothing ended.
+func (r Retries) Judge() (problems [][]Problem, interruptions, unsettled []Outage) {
 	r.prepare()
 	problems = make([][]Problem, len(r.Subjects)+1) // the last list is for problems of many subjects
 	for found, rule := range alarms.All(&r) {
@@ -113,7 +116,9 @@ func (r Retries) Judge() (problems [][]Problem, interruptions []Outage) {
 	for _, e := range r.untaken() {
 		interruptions = append(interruptions, r.Log.splitAtIdle(e)...)
 	}
-	return problems, interruptions
+	isUnsettled := func(e Outage) bool { return e.Until.IsZero() && e.End != Silence && r.exceedsNoise(&e) }
+	unsettled = append(generic.Filter(interruptions, isUnsettled), generic.Filter(r.excused, isUnsettled)...)
+	return problems, interruptions, unsettled
 }
 
 // Episodes returns the episodes of all subjects, whether or not they are a problem.
@@ -195,8 +200,20 @@ func (r *Retries) findEpisodes(tl *Track, ms []*event.Match) (episodes, isolated
 			}
 		}
 	}
-	isExpected := func(e Outage) bool { return r.Expected(&e) }
-	return slices.DeleteFunc(tl.Outages(failures), isExpected), slices.DeleteFunc(isolated, isExpected)
+	return r.excuseExpected(tl.Outages(failures)), r.excuseExpected(isolated)
+}
+
+// excuseExpected moves the episodes that a planned event excuses to r.excused, and returns the others.
+func (r *Retries) excuseExpected(episodes []Outage) []Outage {
+	rest := episodes[:0]
+	for i := range episodes {
+		if r.Expected(&episodes[i]) {
+			r.excused = append(r.excused, episodes[i])
+		} else {
+			rest = append(rest, episodes[i])
+		}
+	}
+	return rest
 }
 
 // goesOn reports whether e is more than an isolated failure.

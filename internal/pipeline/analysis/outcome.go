@@ -49,7 +49,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		missingLogs = history.Coverage.MissingLogLimitations()
 	})
 	decide.Run(decide.Input{
-		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects,
+		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects, Client: filter.client,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
 			sections.Wait()
 			out.Evidence = report
@@ -65,8 +65,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)
-	if res.Verdict == diagnosis.Healthy && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
-		res.Unrecovered = unrecoveredDials(clusters, filter.client)
+	foundNothing := res.Reason == diagnosis.NothingFound || res.Reason == diagnosis.EndsFailing
+	if foundNothing && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
 		res.Disconnected = out.Views.Disconnected()
 	}
 	res.Stopped = history.Stopped(a.Node)

@@ -17,6 +17,7 @@ import (
 	"zlog/internal/base/panics"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/assess"
 	"zlog/internal/pipeline/decide/candidates"
@@ -40,6 +41,8 @@ type Input struct {
 	Complete func(*diagnosis.Result, *evidence.Report)
 	// Selected reports whether those filters would keep a finding.
 	Selected func(*diagnosis.Diagnosis) bool
+	// Client is set if the user asked only about one client.
+	Client *diagnosis.Subject
 }
 
 // Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages.
@@ -57,10 +60,12 @@ func Run(in Input, r *diagnosis.Result) {
 
 	brief := make([]link.BriefFailures, len(in.Clusters))
 	judged := make([][]*finding.Judged, len(in.Clusters))
+	open := make([]assess.Open, len(in.Clusters))
 	ledger := judge.Ledger{}
 	for i, s := range in.Clusters {
 		result := judge.Run(s, listed[i])
 		judged[i], brief[i] = result.Found, result.Brief
+		open[i] = assess.Open{Scope: s, Client: in.Client, Unsettled: result.Unsettled}
 		for id, disposition := range result.Ledger {
 			ledger.Note(id, disposition)
 		}
@@ -72,13 +77,15 @@ func Run(in Input, r *diagnosis.Result) {
 	found := settle.Run(linked.Found, report.State)
 	for i, s := range in.Clusters {
 		brief[i] = append(brief[i], linked.Brief[s]...)
+		open[i].Unsettled = append(open[i].Unsettled, linked.Brief[s]...)
 		ledger.NoteBrief(brief[i])
 	}
 	var interruptions *diagnosis.Interruptions
 	var summary panics.Group // weeks of logs have thousands
 	summary.Go(func() {
-		for _, failures := range brief {
-			interruptions = interruptions.Merge(failures.Summarize(found))
+		for i, failures := range brief {
+			sum, bursts := failures.Summarize(found)
+			interruptions, open[i].Bursts = interruptions.Merge(sum), bursts
 		}
 	})
 	planner := plan.New(r, in.Whole, found, report)
@@ -92,23 +99,30 @@ func Run(in Input, r *diagnosis.Result) {
 	r.NotAssessable = mergeUndecided(undecided)
 	in.Complete(r, report)
 
-	assess.Run(r, in.openQuestions(r, doubts), in.firstUnknown(r, linked.All))
+	for i := range open {
+		in.addDoubts(&open[i], r, doubts)
+	}
+	assess.Run(r, open, in.firstUnknown(r, linked.All))
 }
 
-// openQuestions describes the doubts of each cluster, except those that the user has accepted or excluded.
-func (in *Input) openQuestions(r *diagnosis.Result, doubts []*finding.Judged) []assess.Open {
-	open := make([]assess.Open, len(in.Clusters))
-	for i, s := range in.Clusters {
-		open[i].Scope = s
-		for _, doubt := range doubts {
-			c := finding.NewLinked(doubt)
-			listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
-			if c.Scope == s && in.Selected(c.Outline()) && slices.ContainsFunc(r.Signatures, listed) {
-				open[i].Doubts = append(open[i].Doubts, plan.Alone(describe.One(c, r.Nodes), r.Nodes))
-			}
+// addDoubts describes the doubts of one cluster, except those that the user has accepted or excluded.
+func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*finding.Judged) {
+	describeDoubt := func(doubt *finding.Judged) (diagnosis.Diagnosis, bool) {
+		c := finding.NewLinked(doubt)
+		listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
+		if c.Scope != open.Scope || !in.Selected(c.Outline()) || !slices.ContainsFunc(r.Signatures, listed) {
+			return diagnosis.Diagnosis{}, false
+		}
+		return plan.Alone(describe.One(c, r.Nodes), r.Nodes), true
+	}
+	for _, doubt := range doubts {
+		if d, ok := describeDoubt(doubt); ok {
+			open.Doubts = append(open.Doubts, d)
 		}
 	}
-	return open
+	open.Describe = func(lines []*event.Match) (diagnosis.Diagnosis, bool) {
+		return describeDoubt(judge.Doubt(open.Scope, lines))
+	}
 }
 
 // firstUnknown describes the unknown message that a reader should see first, or returns nil if there is none.

@@ -15,6 +15,9 @@ import (
 // describeHealthy fills in the answer for a result without problems.
 func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	a.Status, a.Headline, a.Subtitle = StatusHealthy, "No problems found", a.describeAnalyzedInput(r)
+	if len(r.ShortOutages) > 0 && len(r.Unrecovered) == 0 {
+		a.Headline = "No current problems"
+	}
 	if _, _, clipped := requestedSpan(r); clipped {
 		a.Headline += " in the requested time range"
 	}
@@ -37,8 +40,9 @@ func (a *Answer) describeHealthy(r *diagnosis.Result) {
 	if len(changes) > 0 {
 		a.Members = a.Clock.Members(&r.Memberships[0].Table, false)
 	}
-	a.Explanation = cmp.Or(a.Explanation, strings.Join(append(a.openFailureNotes(r), changes...), " "))
-	a.Notes = slices.Concat(a.eventNotes(r), dispositionNotes(r))
+	sentences := slices.Concat(a.shortOutageNotes(r), a.openFailureNotes(r), changes)
+	a.Explanation = cmp.Or(a.Explanation, strings.Join(sentences, " "))
+	a.Notes = slices.Concat(a.eventNotes(r), a.interruptionNote(r), dispositionNotes(r))
 }
 
 // provesMissingLines reports whether u shows that the input lacks something. An idle process logs nothing, so a log
@@ -124,7 +128,7 @@ func unjoinedClusters(r *diagnosis.Result) *diagnosis.Diagnosis {
 // maxEventNotes is how many routine events, such as a planned restart, are described individually.
 const maxEventNotes = 2
 
-// eventNotes describes the routine events and brief interruptions in healthy logs.
+// eventNotes describes the routine events in logs without a problem.
 func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 	var out []string
 	more := 0
@@ -142,7 +146,7 @@ func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 	if more > 0 {
 		out = append(out, textutil.Count(more, "more routine event is", "more routine events are")+" not shown.")
 	}
-	return append(out, a.interruptionNote(r)...)
+	return out
 }
 
 // eventNote returns the first sentence of a finding, with the time of the event that it describes.
@@ -204,7 +208,7 @@ func (a *Answer) restartNote(d *diagnosis.Diagnosis, down []diagnosis.Span) stri
 // interruptionNote sums up the brief failures. Those during a finding are not among them.
 func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 	i, kind := r.Interruptions, "burst"
-	if i == nil {
+	if i == nil || i.Count == len(r.ShortOutages) && i.Unrecovered.IsZero() {
 		return nil
 	}
 	if i.Longest() < event.MinRunLength {
@@ -215,7 +219,9 @@ func (a *Answer) interruptionNote(r *diagnosis.Result) []string {
 	if k := slices.IndexFunc(r.Signatures, isOnly); k >= 0 {
 		subject = textutil.Count(i.Count, kind, kind+"s") + ` of "` + r.Signatures[k].Title + `"`
 	}
-	if len(r.Diagnoses) > 0 {
+	if len(r.ShortOutages) > 0 {
+		subject = "In all, " + subject
+	} else if len(r.Diagnoses) > 0 {
 		subject = "Separately, " + subject
 	}
 	switch {

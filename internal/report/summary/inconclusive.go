@@ -24,6 +24,8 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	}
 	a.Subtitle = a.describeAnalyzedInput(r)
 	switch {
+	case r.Reason == diagnosis.EndsFailing && len(r.Inconclusive) > 0:
+		a.describeTooEarly(r)
 	case len(r.Inconclusive) > 0:
 		about := ForFinding(r, &r.Inconclusive[0])
 		a.Headline, a.Subtitle = about.Headline,

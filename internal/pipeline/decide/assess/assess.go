@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/streams"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
 )
@@ -18,6 +19,12 @@ import (
 type Open struct {
 	Scope  *finding.Scope
 	Doubts []diagnosis.Diagnosis // the warnings and errors that an excerpt does not show to be harmless
+
+	Unsettled []health.Outage    // episodes that are no outage, and may not have ended
+	Bursts    []health.Outage    // the interruptions outside routine events, in order
+	Client    *diagnosis.Subject // if set, only its dials count
+	// Describe describes some lines of one signature, unless the user has accepted or excluded them.
+	Describe func([]*event.Match) (diagnosis.Diagnosis, bool)
 }
 
 // Run sets the verdict of r and of each of its clusters. unknown is the most informative message that no rule matches,
@@ -31,6 +38,7 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 		}
 		own := restrict(r, c.Scope)
 		addOpenQuestions(own, []Open{c})
+		addFinalState(own, []Open{c})
 		reason := Reason(own)
 		if reason.Verdict() == diagnosis.NotAssessable {
 			weakest = cmp.Or(weakest, reason)
@@ -40,13 +48,14 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 		})
 	}
 	addOpenQuestions(r, clusters)
+	addFinalState(r, clusters)
 	r.Reason = Reason(r)
 	if r.Reason == diagnosis.NothingFound {
 		r.Reason = cmp.Or(weakest, r.Reason)
 	}
 	r.Verdict = r.Reason.Verdict()
 	switch {
-	case r.Verdict != diagnosis.NotAssessable || unknown == nil:
+	case r.Verdict != diagnosis.NotAssessable || r.Reason == diagnosis.EndsFailing || unknown == nil:
 	case unknown.Severity == diagnosis.Warning:
 		r.Inconclusive = append(r.Inconclusive, *unknown)
 	default:
@@ -62,6 +71,8 @@ func Reason(r *diagnosis.Result) diagnosis.Reason {
 	isDoubt := func(d diagnosis.Diagnosis) bool { return !d.Unmatched }
 	isLog := func(s diagnosis.Source) bool { return s.Events > 0 && s.Format != diagnosis.FormatPlainText }
 	switch {
+	case !r.RecheckAt.IsZero():
+		return diagnosis.EndsFailing
 	case slices.ContainsFunc(r.Inconclusive, isDoubt):
 		return diagnosis.TooShort
 	case r.HasLimitation(diagnosis.MemberUnreachable):

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -54,6 +55,24 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 		}
 		if begin, _ := j.Span(node); runs.Lasting.IsNew(begin) && 2*runs.Lasting.Count > len(attempts) {
 			j.Ledger.Note(c.ID, diagnosis.Unexplained)
+		}
+	}
+}
+
+// noteOpenElection handles the vote requests that a controller keeps rejecting up to the end of its log. A few are
+// harmless, but in the log of a follower they are the only sign that another member has lost the leader.
+func (j *judge) noteOpenElection(c *finding.Judged, lines []*event.Match) {
+	if c.Signature.Effect != effect.VoteRequested || c.Signature.Severity == diagnosis.Info {
+		return
+	}
+	for _, run := range health.SplitAtGaps(health.Failures(lines), event.Nearby) {
+		e := health.Merge(run)
+		switch lasted := e.Last.Sub(e.From); {
+		case j.History.End().Sub(e.Last) > event.Nearby:
+		case lasted > health.DefaultLimit:
+			j.Ledger.Note(c.ID, diagnosis.Unexplained)
+		case lasted >= event.Nearby:
+			j.Unsettled = append(j.Unsettled, e)
 		}
 	}
 }

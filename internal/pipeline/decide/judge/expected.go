@@ -70,8 +70,11 @@ func (j *judge) isTolerable(from, to time.Time) bool {
 }
 
 // explains reports whether the episode e lies entirely within a transient event, or within a restart of the peer that e
-// could not reach.
+// could not reach. A restart does not excuse a fault with which the new process runs on.
 func (w *expectedEventWindows) explains(e *health.Outage) bool {
+	if w.judge.isStartupFault(e) {
+		return false
+	}
 	contains := func(v interval) bool { return !e.From.Before(v.from) && !event.Later(e.Last, e.Until).After(v.to) }
 	after := func(t time.Time) int {
 		return sort.Search(len(w.events), func(i int) bool { return w.events[i].from.After(t) })

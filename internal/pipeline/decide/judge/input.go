@@ -41,11 +41,27 @@ func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 		isPast := !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since))
 		return isPast || slices.ContainsFunc(found, func(f *finding.Judged) bool { return isResolvedWith(m, f) })
 	})
+	markUndecided(c)
+	return len(c.Lines) > 0
+}
+
+// Doubt returns a doubt about some lines of one signature, which must be in order.
+func Doubt(s *finding.Scope, lines []*event.Match) *finding.Judged {
+	id := lines[0].Signature
+	c := &finding.Judged{
+		Candidate: finding.Candidate{Scope: s, Kind: finding.Doubt, ID: id, Signature: s.Signature(id), Lines: lines},
+		LineIDs:   s.Rules.LineIDs(id, lines),
+	}
+	markUndecided(c)
+	return c
+}
+
+// markUndecided completes the judgment of a doubt, which has no status.
+func markUndecided(c *finding.Judged) {
 	c.Severity = c.Signature.Severity
 	c.Confidence = diagnosis.Possible
 	c.Course = health.Undated()
 	c.Nodes = c.SummarizeLines()
-	return len(c.Lines) > 0
 }
 
 // isResolvedWith reports whether c is resolved and includes the signature of m on the same node, no earlier than m. A

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -29,13 +30,13 @@ func (j *judge) findIsolated(lines []*event.Match, source health.Source) isolati
 		Successes: j.Dials.Successes,
 		Sample:    func(o health.Outage) []health.Failure { return j.sample(linesBetween(lines, o.From, o.Last)) },
 	}
-	nodes := map[string]bool{}
+	seen := map[string]bool{}
 	for _, m := range lines {
-		if !nodes[m.Node] {
-			nodes[m.Node] = true
+		if !seen[m.Node] {
+			seen[m.Node] = true
 			_, end := j.Span(m.Node)
 			s.End = event.Later(s.End, end)
-			s.OneUser = len(nodes) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
+			s.OneUser = len(seen) == 1 && j.Node(m.Node).Kind != diagnosis.Controller
 		}
 	}
 	// A burst is not isolated if other logs show that dials kept failing at that time.
@@ -108,16 +109,18 @@ func (j *judge) isStrayRetry(c *finding.Judged, once bool) bool {
 	return j.isFull && !once && j.depthOfOwnError(c) > rules.ProcessLayer.Depth() && s.IsUnrepeated()
 }
 
-// hasFullLogs reports whether the longest log covers more than an hour, or the logs show an outage. For excerpts, the
-// period that most of them cover counts instead. found are the diagnosis rules that stand. Short logs without an outage
-// were probably chosen for their few failures, so those are not dismissed as stray.
+// hasFullLogs reports whether the logs are long enough to show an outage, or do show one. found are the diagnosis rules
+// that stand. Other input was probably chosen for its few failures, so those are not dismissed as stray. That includes
+// excerpts, unless most of them cover over an hour, as the logs of quiet nodes do.
 func (j *judge) hasFullLogs(found []*finding.Judged) bool {
-	covered := j.longestLog()
+	// longestLog counts from the first match, and an uneventful log begins long before that.
+	isLong := j.longestLog() > health.DefaultLimit || slices.ContainsFunc(j.History.Nodes,
+		func(n *nodes.Node) bool { return n.Last.Sub(n.First) > health.DefaultLimit })
 	if j.Excerpt != nil {
 		from, to := j.History.Period()
-		covered = to.Sub(from)
+		isLong = to.Sub(from) > time.Hour
 	}
-	return covered > time.Hour || len(j.sustained) > 0 || slices.ContainsFunc(found, isOutage)
+	return isLong || len(j.sustained) > 0 || slices.ContainsFunc(found, isOutage)
 }
 
 // isOutage reports whether c is a confirmed problem that lasted for more than five minutes.

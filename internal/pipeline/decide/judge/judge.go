@@ -30,9 +30,10 @@ type judge struct {
 
 // A Result is the judgment of the logs of one cluster.
 type Result struct {
-	Found  []*finding.Judged // the candidates that stand
-	Brief  []health.Outage   // the episodes that are no outage
-	Ledger Ledger            // why each dismissed signature is no finding
+	Found     []*finding.Judged // the candidates that stand
+	Brief     []health.Outage   // the episodes that are no outage
+	Unsettled []health.Outage   // the episodes, brief or excused, that are no outage although nothing ended them
+	Ledger    Ledger            // why each dismissed signature is no finding
 }
 
 // Run judges the candidates in the logs of one cluster.

@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 	"zlog/internal/model/status"
+	"zlog/rules"
 )
 
 // precedesCrash reports whether a line is the crash of its process, or its last words.
@@ -26,4 +28,23 @@ func (j *judge) goodStartsBetween(failures []*event.Match) []time.Time {
 			func(m *event.Match, at time.Time) int { return m.LastAt.Compare(at) })
 		return next < len(failures) && failures[next].At.Sub(start) <= event.Related
 	})
+}
+
+// isStartupFault reports whether e is a fault that the last process of a node logged as it started, that it does not
+// retry, and that nothing ended. A failed connection is none, because its peer may be starting too.
+func (j *judge) isStartupFault(e *health.Outage) bool {
+	if e.End != health.Open || len(e.Lines) == 0 {
+		return false
+	}
+	m := e.Lines[len(e.Lines)-1]
+	sig, node := j.Rules.Signature(m.Signature), j.History.Node(m.Node)
+	if sig == nil || node == nil || node.LastLifetime() == nil || m.InShutdown {
+		return false
+	}
+	retry, layer := j.Rules.RetrySettings(sig), j.Rules.LayerOf(sig)
+	if retry == nil || !retry.Once || layer.IsConnection() || layer == rules.RaftLayer {
+		return false
+	}
+	start := node.LastLifetime().StartLine()
+	return start != nil && !m.LastAt.Before(start.At) && m.LastAt.Sub(start.At) <= event.Nearby
 }

@@ -45,6 +45,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			j.isFull = j.isFull || isOutage(c)
 		} else {
 			j.noteDismissed(c, lines)
+			j.noteOpenElection(c, lines)
 			dismissed = append(dismissed, c)
 		}
 	}
@@ -171,7 +172,8 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	if len(ms) == 0 {
 		return
 	}
-	subjects, brief := j.retries(policy, ms).Judge()
+	subjects, brief, unsettled := j.retries(policy, ms).Judge()
+	j.Unsettled = append(j.Unsettled, unsettled...)
 	j.Brief = append(j.Brief, brief...)
 	for _, list := range subjects {
 		var place []diagnosis.Occurrence

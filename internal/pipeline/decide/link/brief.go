@@ -15,10 +15,9 @@ import (
 // BriefFailures lists the episodes in one cluster that are too brief to be an outage.
 type BriefFailures []health.Outage
 
-// Summarize returns the summary of the interruptions, or nil if there are none. It leaves out single lines without an
-// end, and the episodes on a node that an incident affected at that time.
-func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interruptions {
-	var sum *diagnosis.Interruptions
+// Summarize returns the summary of the interruptions, or nil if there are none, and each of them in order. It leaves
+// out single lines without an end, and the episodes on a node that an incident affected at that time.
+func (brief BriefFailures) Summarize(found []*finding.Linked) (sum *diagnosis.Interruptions, bursts []health.Outage) {
 	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
 		return e.End == health.Open && e.Last.Equal(e.From) ||
 			slices.ContainsFunc(found, func(c *finding.Linked) bool { return isPartOf(&e, c) })
@@ -48,9 +47,9 @@ func (brief BriefFailures) Summarize(found []*finding.Linked) *diagnosis.Interru
 		}
 		slices.Sort(one.Signatures)
 		one.Signatures = slices.Compact(one.Signatures)
-		sum = sum.Merge(one)
+		sum, bursts = sum.Merge(one), append(bursts, e)
 	}
-	return sum
+	return sum, bursts
 }
 
 // joinByNode joins the episodes of each node that are less than a minute apart, because one interruption produces

@@ -1,0 +1,180 @@
+package assess
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/dial"
+	"zlog/internal/model/health"
+	"zlog/internal/model/status"
+	"zlog/rules"
+)
+
+// minAttempts is how many failures in a row are more than a mistyped password or a stale session and its retry.
+const minAttempts = 3
+
+// addFinalState adds to a result that would be healthy what still fails at the end of its logs, and its short outages.
+// Findings that the user has accepted or excluded still account for their failures.
+func addFinalState(r *diagnosis.Result, clusters []Open) {
+	reason := Reason(r)
+	foundNothing := reason == diagnosis.NothingFound || reason == diagnosis.FilesSkipped
+	if !foundNothing || r.Filters.LeftOut+r.Hidden.Diagnoses > 0 {
+		return
+	}
+	for _, c := range clusters {
+		if c.Scope.History == nil {
+			continue
+		}
+		dials := c.Scope.Dials.Select(c.Client, time.Time{})
+		tallies, failedDials := c.failingServices(dials)
+		r.Unrecovered = append(r.Unrecovered, tallies...)
+		r.ShortOutages = append(r.ShortOutages, c.shortOutages(dials)...)
+		for _, lines := range c.openFailures(failedDials) {
+			c.addTooEarly(r, lines)
+		}
+	}
+	slices.SortStableFunc(r.ShortOutages, func(a, b diagnosis.ShortOutage) int { return a.First.Compare(b.First.Time) })
+}
+
+// addTooEarly adds the lines of an open failure to r. By r.RecheckAt, it is either an outage or its retry is overdue.
+func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) {
+	d, selected := c.Describe(lines)
+	if !selected {
+		return
+	}
+	// An excerpt lacks the rest of its log, whereas only time can settle these lines.
+	d.Cause, d.Remediation = "The logs end too soon to show whether this is an outage.", []diagnosis.Step{}
+	r.Inconclusive = append(r.Inconclusive, d)
+	settled := event.Later(lines[0].At.Add(health.DefaultLimit), c.Scope.History.End().Add(health.RetryGap))
+	r.RecheckAt.Time = event.Later(r.RecheckAt.Time, settled.Truncate(time.Minute).Add(time.Minute))
+}
+
+// failingServices returns a tally for each service whose last dials failed, in the last hour or for minutes. current
+// has the last failure of each that keeps failing up to the end of the logs.
+func (c *Open) failingServices(dials *dial.Network) (tallies []diagnosis.DialTally, current []*event.Match) {
+	for _, service := range dials.Services() {
+		periods := dials.Periods(service)
+		if len(periods) == 0 {
+			continue
+		}
+		p := periods[len(periods)-1]
+		if p.Last.After(p.Failures.Last.Time) { // the last dial succeeded
+			continue
+		}
+		subject := status.Service{Name: service}
+		if c.Client != nil {
+			subject.Clients = []string{c.Client.Name}
+		}
+		state := status.Of(c.Scope.History, subject, c.Scope.Since)
+		isOld := c.Scope.History.End().Sub(p.Last) > health.DemandPatience
+		if state.Condition != status.Failing || isOld && !lastedMinutes(dials, p.Failures) {
+			continue
+		}
+		tallies = append(tallies, p.Failures)
+		recent := dials.Tally(service, event.Later(p.From, p.Last.Add(-health.DefaultLimit)), p.Last)
+		if recent.Failed >= minAttempts && c.reachesEnd(state.Line) {
+			current = append(current, state.Line)
+		}
+	}
+	return tallies, current
+}
+
+// lastedMinutes reports whether some failed dials are more than two bursts.
+func lastedMinutes(dials *dial.Network, t diagnosis.DialTally) bool {
+	const minDials = 5
+	from, to := t.First.Add(health.RetryGap), t.Last.Add(-health.RetryGap)
+	return t.Failed >= minDials && from.Before(to) && dials.Tally(t.Service, from, to).Failed > 0
+}
+
+// openFailures returns, by signature, the lines of what keeps failing up to the end of the logs. The signature that is
+// closest to a cause comes first. failedDials are known to be such lines.
+func (c *Open) openFailures(failedDials []*event.Match) (all [][]*event.Match) {
+	bySignature, counts := map[string][]*event.Match{}, map[string]bool{}
+	for _, e := range generic.Filter(c.Unsettled, c.isOpen) {
+		// One failed request is enough if no other log shows that the network works.
+		isSoleEvidence := e.End == health.Unobserved && len(c.Scope.Nodes) <= 2
+		for _, m := range e.Lines {
+			bySignature[m.Signature] = append(bySignature[m.Signature], m)
+			counts[m.Signature] = counts[m.Signature] || isSoleEvidence
+		}
+	}
+	for _, m := range c.errorsAt(failedDials) {
+		if counts[m.Signature] = true; bySignature[m.Signature] == nil {
+			bySignature[m.Signature] = []*event.Match{m}
+		}
+	}
+	for _, id := range textutil.SortedKeys(bySignature) {
+		lines := bySignature[id]
+		if c.Scope.Rules.Signature(id) != nil && (counts[id] || len(health.Attempts(lines)) >= minAttempts) {
+			all = append(all, slices.SortedStableFunc(slices.Values(lines), event.ByTime))
+		}
+	}
+	slices.SortStableFunc(all, c.byDistanceFromCause)
+	return all
+}
+
+// errorsAt returns what the signatures of warnings and errors matched in the lines of some traced dials.
+func (c *Open) errorsAt(dials []*event.Match) []*event.Match {
+	if len(dials) == 0 {
+		return nil
+	}
+	wanted := map[event.Position]bool{}
+	for _, m := range dials {
+		wanted[m.Position()] = true
+	}
+	return generic.Filter(c.Scope.Matches, func(m *event.Match) bool {
+		sig := c.Scope.Rules.Signature(m.Signature)
+		return wanted[m.Position()] && sig != nil && sig.Severity != diagnosis.Info
+	})
+}
+
+// isOpen reports whether e may continue after the end of the logs. If either end has shut down, the answer says that
+// instead.
+func (c *Open) isOpen(e health.Outage) bool {
+	if e.End.IsRecovery() || len(e.Lines) == 0 || e.Last.Before(c.Scope.Since) {
+		return false
+	}
+	last := slices.MaxFunc(e.Lines, func(a, b *event.Match) int { return a.LastAt.Compare(b.LastAt) })
+	if !c.reachesEnd(last) {
+		return false
+	}
+	hist, peer := c.Scope.History, c.Scope.Peer(last)
+	isStopped := func(stop diagnosis.Stop) bool { return stop.Node == last.Node || stop.Node == peer }
+	works := func(s status.Subject) bool { return status.Of(hist, s, e.Last).Condition == status.Working }
+	if slices.ContainsFunc(hist.Stopped(""), isStopped) || works(status.Process{Node: last.Node}) {
+		return false
+	}
+	if c.Scope.Node(last.Node).Kind != diagnosis.Controller || peer == "" {
+		return true
+	}
+	return !works(status.Member{Name: peer})
+}
+
+// reachesEnd reports whether the logs end before the attempt after the failure m is overdue.
+func (c *Open) reachesEnd(m *event.Match) bool {
+	_, own := c.Scope.Span(m.Node)
+	_, network := c.Scope.History.Period()
+	return event.Later(own, network).Sub(m.LastAt) <= health.RetryGap
+}
+
+// byDistanceFromCause orders the lines of two signatures: an error that no restart causes first, then by layer, then
+// a cause before a symptom, and then the more frequent.
+func (c *Open) byDistanceFromCause(a, b []*event.Match) int {
+	distance := func(lines []*event.Match) []int {
+		sig, why := c.Scope.Rules.Signature(lines[0].Signature), c.reasonOf(lines)
+		isSpecific := why.Class != "" && !why.Passing
+		layer := cmp.Or(c.Scope.Rules.LayerOf(sig), rules.DialLayer)
+		return []int{generic.Btoi(!isSpecific), layer.Depth(), generic.Btoi(sig.Symptom), -len(lines)}
+	}
+	return slices.Compare(distance(a), distance(b))
+}
+
+// reasonOf returns the known error in the last of some lines, or an empty one.
+func (c *Open) reasonOf(lines []*event.Match) *rules.Reason {
+	return cmp.Or(c.Scope.Read(lines[len(lines)-1])[0].Reason, &rules.Reason{})
+}
