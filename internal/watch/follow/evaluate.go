@@ -21,7 +21,7 @@ func (s *Session) evaluate() {
 	if s.finished {
 		confirmAll(result.Diagnoses)
 	}
-	s.ledger.laggingSince = time.Time{}
+	s.ledger.laggingSince, s.ledger.logTime = time.Time{}, s.logTime
 	if isLive := !s.evaluatedAt.IsZero() && !s.stopping; isLive {
 		s.ledger.laggingSince = laggingSince(result.Sources)
 	}

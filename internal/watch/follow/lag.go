@@ -14,6 +14,9 @@ import (
 // caller's clock.
 const maxLag = 5 * time.Second
 
+// maxLagEffect is the age, in log time, beyond which a finding cannot be due to a few missing seconds of one log.
+const maxLagEffect = 3 * time.Minute
+
 // laggingSince returns where the log of the node that is furthest behind ends, or the zero time if all end together.
 func laggingSince(sources []diagnosis.Source) time.Time {
 	ends := map[string]time.Time{}
@@ -66,6 +69,9 @@ func (l *Ledger) awaitLaggingLogs(
 // mayBeDisproved reports whether d would page, and some log has not got as far as d. No other log disproves a crash.
 func (l *Ledger) mayBeDisproved(d *diagnosis.Diagnosis) bool {
 	if l.laggingSince.IsZero() || !d.Alarming() || d.Layer == string(rules.ProcessLayer) {
+		return false
+	}
+	if l.logTime.Sub(d.From.Time) > maxLagEffect {
 		return false
 	}
 	return d.Status == diagnosis.Ongoing || !d.Last.Before(l.laggingSince)

@@ -10,7 +10,9 @@ import (
 func TestLedger_WaitsForLaggingLog(t *testing.T) {
 	d := diagnosisAt("a", 9)
 	d.Status, d.Last.Time = diagnosis.Ongoing, at(9)
-	crash, old, symptom := d, d, d
+	d.From.Time = at(0)
+	crash, old, symptom, lasting := d, d, d, d
+	lasting.From.Time = at(-300)
 	crash.Layer = "process"
 	old.Status, old.Last.Time = diagnosis.Resolved, at(1)
 	symptom.ID, symptom.Role, symptom.ExplainedBy = "b", diagnosis.Consequence, "a"
@@ -20,12 +22,13 @@ func TestLedger_WaitsForLaggingLog(t *testing.T) {
 	}{
 		"the late lines disprove it": {[][]diagnosis.Diagnosis{{d}, {d}, nil, nil}, ""},
 		"the log stays quiet":        {[][]diagnosis.Diagnosis{{d, symptom}, {d, symptom}, {d, symptom}}, "6s open a"},
+		"it has lasted for minutes":  {[][]diagnosis.Diagnosis{{lasting}}, "0s open a"},
 		"a crash":                    {[][]diagnosis.Diagnosis{{crash}}, "0s open a"},
 		"every log has passed it":    {[][]diagnosis.Diagnosis{{old}}, "0s open a, 0s resolved a"},
 		"the late lines restore it":  {[][]diagnosis.Diagnosis{{crash}, nil, nil, {crash}}, "0s open a"},
 	} {
 		l := NewLedger()
-		l.laggingSince = at(5)
+		l.laggingSince, l.logTime = at(5), at(9)
 		if got := replay(l, c.evaluations...); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}

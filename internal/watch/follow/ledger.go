@@ -59,6 +59,7 @@ type Ledger struct {
 	waiting map[string]silence // provisional diagnoses that have not been reported, by ID and subject
 	// laggingSince is where the log that is furthest behind ends. It is zero if there is none to wait for.
 	laggingSince time.Time
+	logTime      time.Time            // where the log that is furthest ahead ends
 	firstDue     map[string]time.Time // when each diagnosis began to wait for that log, by ID and subject
 	// reportedUntil is how far an earlier version had read the logs. What had ended by then is no news.
 	reportedUntil time.Time
