@@ -45,8 +45,8 @@ func (c *comparison) newIncident(d *diagnosis.Diagnosis) *incident {
 			in.since = event.Later(in.since, lastSeen(lead))
 		}
 	}
-	in.repeat = in.lastRepeat()
 	if !in.needsRepair() { // damaged members can work, and can fail for other causes
+		in.repeat = in.lastRepeat()
 		in.weighSubjects()
 	}
 	return in

@@ -14,7 +14,7 @@ import (
 // only proof for damaged data, and for a subject that the history does not know, such as that of a user's rule.
 func (in *incident) declaredRecovery() *event.Match {
 	since := in.since
-	if in.repeat != nil && !in.needsRepair() {
+	if in.repeat != nil {
 		since = event.Later(since, in.repeat.LastAt)
 	}
 	var successes []*event.Match
