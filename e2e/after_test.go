@@ -77,3 +77,15 @@ func TestCrash_EndsWhenLaterProcessRunsWell(t *testing.T) {
 		}
 	}
 }
+
+func TestAfter_RepairUncoversAnotherFault(t *testing.T) {
+	t.Parallel()
+	const outage = "er1: 07:00 router-starts er1, 09:00..09:15/20s control-fails ctrl1 i/o_timeout"
+	saved := filepath.Join(t.TempDir(), "before.json")
+	runZlog(t, "", "diagnose", writeEntries(t, outage), "-o", saved)
+	later := writeEntries(t, outage+", 09:15:10 control-back ctrl1, 09:19 router-runs; "+
+		"db1: 07:00 tunneler-starts db1 er1, 09:18:20..09:19/20s backend-fails wiki connection_refused")
+	if code, out, _ := runZlog(t, "", "diagnose", "--after", saved, later); code == 0 || !strings.Contains(out, "wiki") {
+		t.Errorf("exit status %d; want no all-clear while dials to wiki fail:\n%s", code, out)
+	}
+}

@@ -44,6 +44,7 @@ type recordAssembler struct {
 	reuseBuffers      bool
 	hasFilter         bool // a filter searches every line
 	minSilence        time.Duration
+	resumedAt         timestamp // the last time before LiveReader.Resume, which does not know its kind of clock
 	calendar          *Calendar
 	statedDate        timestamp // the last time whose line shows its year
 	classifier        classifier

@@ -185,7 +185,8 @@ func (a *recordAssembler) resolveTime(st *stream, own, wrapperTime timestamp) (t
 	}
 	st.count(a.source.Lines, at, a.wrapper)
 	a.times.add(at)
-	if d := at.since(before); before.clock == at.clock && d >= a.minSilence {
+	isSameClock := before.clock == at.clock || before == a.resumedAt && before.hasDate() && at.hasDate()
+	if d := at.since(before); isSameClock && d >= a.minSilence {
 		return at, d
 	}
 	return at, 0

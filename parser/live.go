@@ -63,7 +63,7 @@ func (l *LiveReader) Resume(src diagnosis.Source) {
 		first, last := fromTime(src.First.Time), fromTime(src.Last.Time)
 		l.assembler.times = timeRange{first, last}
 		if !l.assembler.convertsTimes() {
-			l.assembler.root.clock.last = last
+			l.assembler.root.clock.last, l.assembler.resumedAt = last, last
 		}
 	}
 }

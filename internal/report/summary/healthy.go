@@ -71,6 +71,20 @@ func (a *Answer) describeStops(all []diagnosis.Stop) string {
 // openFailureNotes mentions what is no finding, and yet is not known to be over or harmless.
 func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 	const minRepeats = 10
+	out = a.unrecoveredNote(r)
+	out = append(out, a.disconnectionNote(r.Disconnected)...)
+	for _, u := range r.Unrecognized {
+		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
+			return append(out, fmt.Sprintf("A warning that matches no rule was logged %s times since %s: %s",
+				textutil.Thousands(u.Count), a.Clock.At(u.First),
+				ElideMiddleBytes(ReadableMessage(u.Text), MaxWholeQuote)))
+		}
+	}
+	return out
+}
+
+// unrecoveredNote mentions the services whose last dials failed.
+func (a *Answer) unrecoveredNote(r *diagnosis.Result) (out []string) {
 	var services []string
 	var last diagnosis.Time
 	failed := 0
@@ -83,14 +97,6 @@ func (a *Answer) openFailureNotes(r *diagnosis.Result) (out []string) {
 		out = append(out, fmt.Sprintf("%s to %s failed (last at %s), and no later success is logged.",
 			textutil.Count(failed, "dial", "dials"), textutil.AndAtMost(services, 2, "other services"),
 			a.Clock.At(last)))
-	}
-	out = append(out, a.disconnectionNote(r.Disconnected)...)
-	for _, u := range r.Unrecognized {
-		if u.Count >= minRepeats && !u.First.IsZero() && a.Unrecognized == nil {
-			return append(out, fmt.Sprintf("A warning that matches no rule was logged %s times since %s: %s",
-				textutil.Thousands(u.Count), a.Clock.At(u.First),
-				ElideMiddleBytes(ReadableMessage(u.Text), MaxWholeQuote)))
-		}
 	}
 	return out
 }

@@ -19,11 +19,14 @@ import (
 const minAttempts = 3
 
 // addFinalState adds to a result that would be healthy what still fails at the end of its logs, and its short outages.
+// If all incidents are over, it adds only the services that still fail.
 // Findings that the user has accepted or excluded still account for their failures.
 func addFinalState(r *diagnosis.Result, clusters []Open) {
 	reason := Reason(r)
 	foundNothing := reason == diagnosis.NothingFound || reason == diagnosis.FilesSkipped
-	if !foundNothing || r.Filters.LeftOut+r.Hidden.Diagnoses > 0 {
+	current, earlier := r.Incidents()
+	isAllOver := len(current) == 0 && len(earlier) > 0
+	if !foundNothing && !isAllOver || r.Filters.LeftOut+r.Hidden.Diagnoses > 0 {
 		return
 	}
 	for _, c := range clusters {
@@ -32,6 +35,10 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 		}
 		dials := c.Scope.Dials.Select(c.Client, time.Time{})
 		tallies, failedDials := c.failingServices(dials)
+		if isAllOver {
+			r.Unrecovered = append(r.Unrecovered, outlasting(earlier, tallies, failedDials)...)
+			continue
+		}
 		r.Unrecovered = append(r.Unrecovered, tallies...)
 		r.ShortOutages = append(r.ShortOutages, c.shortOutages(dials)...)
 		for _, lines := range c.openFailures(failedDials) {
@@ -39,6 +46,16 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 		}
 	}
 	slices.SortStableFunc(r.ShortOutages, func(a, b diagnosis.ShortOutage) int { return a.First.Compare(b.First.Time) })
+}
+
+// outlasting returns the tallies that end with a current failure, well after some incidents were over. The repair of
+// one fault can uncover another.
+func outlasting(over []*diagnosis.Diagnosis, all []diagnosis.DialTally, current []*event.Match) []diagnosis.DialTally {
+	return generic.Filter(all, func(t diagnosis.DialTally) bool {
+		isLast := func(m *event.Match) bool { return m.LastAt.Equal(t.Last.Time) }
+		covers := func(d *diagnosis.Diagnosis) bool { return t.Last.Sub(d.Until.Time) <= event.Nearby }
+		return slices.ContainsFunc(current, isLast) && !slices.ContainsFunc(over, covers)
+	})
 }
 
 // addTooEarly adds the lines of an open failure to r. By r.RecheckAt, it is either an outage or its retry is overdue.
@@ -77,7 +94,10 @@ func (c *Open) failingServices(dials *dial.Network) (tallies []diagnosis.DialTal
 		}
 		tallies = append(tallies, p.Failures)
 		recent := dials.Tally(service, event.Later(p.From, p.Last.Add(-health.DefaultLimit)), p.Last)
-		if recent.Failed >= minAttempts && c.reachesEnd(state.Line) {
+		// One failed dial is no accident while a node that the service needs is stopped.
+		lacksProvider := slices.ContainsFunc(c.Scope.History.Stopped(""),
+			func(stop diagnosis.Stop) bool { return slices.Contains(dials.Providers(service), stop.Node) })
+		if (recent.Failed >= minAttempts || lacksProvider) && c.reachesEnd(state.Line) {
 			current = append(current, state.Line)
 		}
 	}
