@@ -282,12 +282,12 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The tunneler found {identity.file|its identity file}, but logged neither that it loaded nor an error. Without an
+      The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
       identity, a tunneler cannot dial or host services.
     cause: The file is probably unreadable, truncated or not valid JSON.
     remedy:
       - check: Check that the identity file is complete, and that the tunneler's user can read it.
-        command: sudo ls -l {identity.file|the identity file}
+        command: sudo ls -l {wait.file|the identity file}
         run-on: '{node}'
       - repair: If it is damaged, restore it from a backup, or enroll the identity again.
       - repair: Restart the tunneler.
@@ -295,7 +295,7 @@ diagnoses:
         run-on: '{node}'
         warning: restarting drops the connections of the tunneler's other identities.
     confirm:
-      - command: sudo ls -l {identity.file|the identity file}
+      - command: sudo ls -l {wait.file|the identity file}
         expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user
     alternatives:
       - cause: The log was cut off during startup.
@@ -308,10 +308,10 @@ diagnoses:
       - confidence: likely
         blame: [node]
         steps:
-          - {see: identity-awaited, at: node, as: identity}
-          - {see: tunneler-starts, at: node, as: start, within: {of: identity, from: -10s, to: 0s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: start, before: identity}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: identity, from: 0s, to: 10s}}
+          - {see: identity-awaited, at: node, as: wait}
+          - {see: tunneler-starts, at: node, as: start, within: {of: wait, from: -10s, to: 0s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: start, before: wait}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: wait, from: 0s, to: 10s}}
       # A tunneler that knows the identity from an earlier run does not log that it awaits it.
       - name: identity known from an earlier run
         confidence: likely
@@ -328,10 +328,10 @@ diagnoses:
       - name: log ends after startup
         confidence: possible
         headline: 'Tunneler {node} may have failed to load its identity'
-        summary: 'The tunneler found {identity.file|its identity file}, but the log ends before it is loaded.'
+        summary: 'The tunneler found {wait.file|its identity file}, but the log ends before it is loaded.'
         blame: [node]
         steps:
-          - {see: identity-awaited, at: node, as: identity}
-          - {see: tunneler-starts, at: node, within: {of: identity, from: -10s, to: 0s}}
-          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: identity, within: {of: identity, from: 0s, to: 10s}}
-          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: identity}
+          - {see: identity-awaited, at: node, as: wait}
+          - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
+          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}

@@ -59,10 +59,11 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 	}
 }
 
-// noteOpenElection handles the vote requests that a controller keeps rejecting up to the end of its log. A few are
-// harmless, but in the log of a follower they are the only sign that another member has lost the leader.
+// noteOpenElection handles the elections that a controller keeps losing or rejecting up to the end of its log. A few
+// are harmless, but they may be the only sign in that log that a member has lost the leader.
 func (j *judge) noteOpenElection(c *finding.Judged, lines []*event.Match) {
-	if c.Signature.Effect != effect.VoteRequested || c.Signature.Severity == diagnosis.Info {
+	isElection := c.Signature.Effect == effect.VoteRequested || c.Signature.Effect == effect.BecameCandidate
+	if !isElection || c.Signature.Severity == diagnosis.Info {
 		return
 	}
 	for _, run := range health.SplitAtGaps(health.Failures(lines), event.Nearby) {
