@@ -163,7 +163,7 @@ func (b *answerBuilder) addCourse(a *summary.Answer) {
 	b.addTurns(a.TurnsBelowHeadline())
 }
 
-// addTurns adds the account of an outage with several phases, if there is one.
+// addTurns adds the account of an outage, if there is one.
 func (b *answerBuilder) addTurns(rows []summary.TurnRow) {
 	if len(rows) > 0 {
 		b.addHeading(summary.TurnsTitle, "")

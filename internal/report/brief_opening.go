@@ -17,7 +17,8 @@ func briefCourse(r *diagnosis.Result, a *summary.Answer, cite *summary.Citer) []
 	for _, row := range a.Turns {
 		lines = append(lines, row.At+" "+row.What)
 	}
-	if s := newStory(r, a.Finding, cite); s != nil && len(lines) == 0 {
+	if s := newStory(r, a.Finding, cite); s != nil && !a.HasPhases() {
+		lines = nil
 		for _, step := range s.steps {
 			what := step.What
 			if step.Phase == phaseStart {

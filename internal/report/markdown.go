@@ -278,7 +278,7 @@ func (m *markdownBuilder) writeIntro(a *summary.Answer) {
 	m.writeMembers(a.Members)
 }
 
-// writeTurns writes the account of an outage with several phases, if there is one.
+// writeTurns writes the account of an outage, if there is one.
 func (m *markdownBuilder) writeTurns(rows []summary.TurnRow) {
 	if len(rows) == 0 {
 		return

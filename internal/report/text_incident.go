@@ -81,7 +81,7 @@ func representativeEvidence(all []diagnosis.Evidence, key []summary.EvidenceLine
 func withFewNewMessages(d *diagnosis.Diagnosis, quoted []diagnosis.Evidence) *diagnosis.Diagnosis {
 	short := *d
 	short.NewMessages = slices.DeleteFunc(slices.Clone(d.NewMessages), func(m diagnosis.Evidence) bool {
-		return slices.ContainsFunc(quoted,
+		return slices.ContainsFunc(slices.Concat(quoted, d.Clues),
 			func(e diagnosis.Evidence) bool { return e.Source == m.Source && e.Line == m.Line })
 	})
 	short.NewMessages = short.NewMessages[:min(len(short.NewMessages), maxIncidentMessages)]

@@ -17,6 +17,9 @@ var clueNotes = map[finding.ClueKind]string{
 	finding.LastWords:      "just before it stopped",
 	finding.DifferentStart: "logged at this start",
 	finding.FirstTime:      "first logged just before",
+	finding.NearOnset:      "first logged then",
+	finding.LongBefore:     "first logged then",
+	finding.AtEnd:          "first logged as it ended",
 	finding.MissingAtStart: "missing from the latest start",
 }
 
@@ -29,10 +32,14 @@ func describeClues(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	for _, clue := range inc.Clues {
 		e := newEvidence(c.Scope, clue.Line)
 		if e.Note = clueNotes[clue.Kind]; clue.Former != nil {
-			e.Note = "differs from the previous start"
+			which := "previous"
+			if clue.Former.At.After(clue.Line.At) {
+				which = "next good"
+			}
+			e.Note = "differs from the " + which + " start"
 			d.Reasoning = append(d.Reasoning, diagnosis.Argument{
 				Kind: diagnosis.Observed, Source: clue.Former.Source, Line: clue.Former.Line,
-				Text: "The previous start of " + e.Node + " logged other addresses or paths.",
+				Text: "The " + which + " start of " + e.Node + " logged other addresses or paths.",
 			})
 		}
 		d.Clues = append(d.Clues, e)

@@ -87,6 +87,10 @@ type Incident struct {
 	Arguments []Argument    // the explanations that were tested
 	Services  inventory.Set // the services whose dials or binds fail
 	Dialers   inventory.Set // the clients that are known to fail to dial Services
+	// Involved names the suspects, and the other nodes on which a change can have begun or ended the incident.
+	Involved []string
+	// LastEdits are the edits, as the incident ended, that bear on what had failed.
+	LastEdits []Change
 	// NewMessages has the first line of each type of message that was new as it began.
 	NewMessages []*event.Match
 	// Working means that dials succeeded during the incident, and none failed.
@@ -153,22 +157,25 @@ type Change struct {
 	Related     bool   // the change is on the node at fault, or can cause such a failure
 }
 
-// A Clue is a line that stands out at the onset of an incident, whether or not a rule knows it.
+// A Clue is a line that stands out at the onset or the end of an incident, whether or not a rule knows it.
 type Clue struct {
 	Kind   ClueKind
 	Line   *event.Match
 	Type   string       // the type of the message
-	Former *event.Match // the same message at the previous start, if it had other values
+	Former *event.Match // the same message at a good start, if it had other values
 }
 
 // A ClueKind says why a line stands out.
 type ClueKind int
 
-// The kinds of clue.
+// The kinds of clue, the most telling first.
 const (
 	LastWords      ClueKind = iota // of a process that ended
 	DifferentStart                 // a startup line that is new, or has other values than before
-	FirstTime                      // the node has not logged this message before
+	FirstTime                      // a new message, just before the onset
+	NearOnset                      // a new message, earlier than that or with the first failures
+	AtEnd                          // a new message, just before the recovery
+	LongBefore                     // a new message, more than ten minutes before the onset
 	MissingAtStart                 // a line of the previous start that the latest lacks
 )
 

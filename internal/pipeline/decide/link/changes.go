@@ -48,6 +48,21 @@ func (n *network) findChanges(g *group) {
 				finding.Change{Line: c.Line, Description: c.Description, Related: o.canFollow(&c)})
 		}
 	}
+	g.LastEdits = o.lastEdits()
+}
+
+// lastEdits returns the edits and reloads, as the incident ended, that bear on what had failed.
+func (o onset) lastEdits() (edits []finding.Change) {
+	from, to, ok := o.g.repairWindow()
+	if !ok {
+		return nil
+	}
+	for _, c := range o.changes().Between(from, to.Add(event.Simultaneous)) {
+		if c.IsNews() && !c.IsNewHost && o.canFollow(&c) {
+			edits = append(edits, finding.Change{Line: c.Line, Description: c.Description, Related: true})
+		}
+	}
+	return edits
 }
 
 // listChanges returns the changes that the history knows, and the lines whose signatures produce failures. A rule

@@ -18,9 +18,10 @@ import (
 )
 
 const (
-	maxClues       = 2
-	maxNewMessages = 15
-	maxSuspects    = 5 // if more observers fail alike, they only witness the fault
+	maxClues        = 3
+	maxCluesInBurst = 2
+	maxNewMessages  = 15
+	maxSuspects     = 5 // if more observers fail alike, they only witness the fault
 
 	// minBaseline is how long a log must run before a message can be called new in it.
 	minBaseline = 30 * time.Minute
@@ -28,7 +29,9 @@ const (
 	lastWordsWindow = 30 * time.Second
 	// reactionTime is how long before a failure or a shutdown other lines may already be its effects.
 	reactionTime = 100 * time.Millisecond
-	// newAfter is how long after the onset a message is still listed as new, although it is no clue.
+	// newBefore is how long before the onset a line can be a clue: an API session outlives an edit by 30 minutes.
+	newBefore = 45 * time.Minute
+	// newAfter is how long after the onset a message is still listed as new.
 	newAfter = 5 * time.Minute
 )
 
@@ -40,38 +43,35 @@ type search struct {
 	log  *survey.Node
 }
 
-// clueKinds lists the ways in which a line that no rule explains can be a clue, the most telling first.
-var clueKinds = []struct {
-	kind finding.ClueKind
-	find func(search) []finding.Clue
-}{
-	{finding.LastWords, search.lastWords},
-	{finding.DifferentStart, search.differentStart},
-	{finding.FirstTime, search.firstTimes},
-	{finding.MissingAtStart, search.missingAtStart},
-}
-
-// findClues records in g the clues and the new messages of an incident. None of them is one of its failures.
+// findClues searches every log for the lines that stand out at either end of an incident. It records the best of them
+// in g as clues, none of which is one of its failures, and those that were new at the onset as new messages.
 func (n *network) findClues(g *group) {
 	if g.start.IsZero() || g.Lead().Displaced || n.Survey == nil {
 		return
 	}
-	suspects := n.suspectsOf(g)
-	for _, k := range clueKinds {
-		var found []finding.Clue
-		for _, name := range suspects {
-			found = append(found, k.find(n.search(g, name))...)
-		}
-		slices.SortStableFunc(found, func(a, b finding.Clue) int {
-			return cmp.Compare(a.Line.At.Sub(g.start).Abs(), b.Line.At.Sub(g.start).Abs())
-		})
-		for _, c := range found {
-			if c.Kind = k.kind; g.needs(c) {
-				g.Clues = append(g.Clues, c)
-			}
-		}
+	r := n.newClueRanker(g)
+	var found []finding.Clue
+	for _, node := range n.History.Nodes {
+		s := n.search(g, node.Name)
+		found = slices.Concat(found, s.lastWords(), s.differentStart(), s.firstTimes(), s.missingAtStart())
 	}
-	g.NewMessages = n.newMessages(g)
+	g.Involved, g.Clues, g.NewMessages = r.involved, r.best(found), g.newAtOnset(found)
+}
+
+// newAtOnset returns the first line of each type of message, among those found, that was new as g began.
+func (g *group) newAtOnset(found []finding.Clue) (lines []*event.Match) {
+	found = generic.Filter(found,
+		func(c finding.Clue) bool { return c.Kind == finding.FirstTime || c.Kind == finding.NearOnset })
+	slices.SortStableFunc(found, func(a, b finding.Clue) int { return a.Line.At.Compare(b.Line.At) })
+	seen := map[string]bool{}
+	for _, c := range found {
+		isStray := c.Line.Level >= event.LevelWarning && g.start.Sub(c.Line.At) > together
+		if !seen[c.Type] && !isStray && len(lines) < maxNewMessages {
+			lines = append(lines, c.Line)
+		}
+		seen[c.Type] = true
+	}
+	return lines
 }
 
 // search returns the search for clues to g in the log of a node.
@@ -79,15 +79,7 @@ func (n *network) search(g *group, node string) search {
 	return search{n, g, n.History.Node(node), n.Survey(node)}
 }
 
-// needs reports whether the clue c adds something to the clues that g has. A line that is missing at startup is a clue
-// only if there is no other.
-func (g *group) needs(c finding.Clue) bool {
-	taken := len(g.Clues) + generic.Btoi(g.Cause != nil)
-	isSame := func(o finding.Clue) bool { return o.Type == c.Type }
-	return taken == 0 || taken < maxClues && c.Kind != finding.MissingAtStart && !slices.ContainsFunc(g.Clues, isSame)
-}
-
-// suspectsOf returns the nodes whose logs are searched for clues: the nodes at fault or, if those are unknown, the
+// suspectsOf returns the nodes that most likely logged the cause: the nodes at fault or, if those are unknown, the
 // nodes involved. If requests are rejected without a network error, the controllers are included, because the cause may
 // be in their data model.
 func (n *network) suspectsOf(g *group) []string {
@@ -136,8 +128,8 @@ func (s search) lastWords() []finding.Clue {
 	}
 	for _, a := range slices.Backward(s.between(end.Add(-lastWordsWindow), end)) {
 		isKnownToBeRare := s.baselineOf(a) > event.Related
-		if isKnownToBeRare && s.startOf(a.Line) == nil && !s.isAccountedFor(a.Line) {
-			return []finding.Clue{{Line: a.Line, Type: a.Type}}
+		if isKnownToBeRare && s.startOf(a.Line) == nil && !s.isAccountedFor(a.Line) && !s.isKnownProblem(a.Line) {
+			return []finding.Clue{{Kind: finding.LastWords, Line: a.Line, Type: a.Type}}
 		}
 	}
 	return nil
@@ -163,20 +155,36 @@ func (s search) endNearOnset() time.Time {
 	return time.Time{}
 }
 
-// firstTimes returns the messages that the node logged for the first time just before the incident. The window is
-// longer for a failure that shows only on demand, on a new connection or after a timeout, because its fault may have
-// begun well before its first line.
+// firstTimes returns the messages that the node logged for the first time around the onset or just before the recovery.
+// "Just before" the onset is longer for a failure that shows only on demand, on a new connection or after a timeout,
+// because its fault may have begun well before its first line.
 func (s search) firstTimes() (clues []finding.Clue) {
-	window := together
-	if lead := s.g.Lead(); lead.OnDemand || lead.Class != "" && lead.Class != rules.Refused {
+	g, window := s.g, together
+	if lead := g.Lead(); lead.OnDemand || lead.Class != "" && lead.Class != rules.Refused {
 		window = event.Related
 	}
-	for _, a := range s.between(s.g.start.Add(-window), s.g.start.Add(-reactionTime)) {
-		if s.isFirstTime(a) && !s.isAccountedFor(a.Line) {
-			clues = append(clues, finding.Clue{Line: a.Line, Type: a.Type})
+	for _, a := range generic.Filter(s.between(g.start.Add(-newBefore), g.start.Add(newAfter)), s.isFirstTime) {
+		kind := finding.NearOnset
+		if ahead := g.start.Sub(a.Line.At); ahead >= reactionTime && ahead <= window {
+			kind = finding.FirstTime
+		} else if ahead > event.Related {
+			kind = finding.LongBefore
+		}
+		clues = append(clues, finding.Clue{Kind: kind, Line: a.Line, Type: a.Type})
+	}
+	if from, to, ok := g.repairWindow(); ok {
+		for _, a := range generic.Filter(s.between(from, to.Add(-reactionTime)), s.isFirstTime) {
+			clues = append(clues, finding.Clue{Kind: finding.AtEnd, Line: a.Line, Type: a.Type})
 		}
 	}
 	return clues
+}
+
+// repairWindow returns the period in which a resolved incident must have been repaired: from just before its last
+// failure until its recovery.
+func (g *group) repairWindow() (from, to time.Time, ok bool) {
+	from = event.Later(event.Earlier(g.last, g.Until.Time).Add(-together), g.start.Add(event.Nearby))
+	return from, g.Until.Time, g.Status == diagnosis.Resolved && g.Until.After(from)
 }
 
 // isNew reports whether the node had not logged this type of message before, in at least minBaseline of log.
@@ -208,41 +216,29 @@ func (s search) reactsToRestart(m *event.Match) bool {
 	})
 }
 
-// isAccountedFor reports whether a line needs no mention as a clue, because it is routine, is the known cause, or is a
-// warning or an error that a rule recognizes.
+// isKnownProblem reports whether a rule recognizes a line as a warning or an error.
+func (n *network) isKnownProblem(line *event.Match) bool {
+	return slices.ContainsFunc(n.Rules.Match(finding.Parse(line.Text)),
+		func(m *event.Match) bool { return n.Rules.Signature(m.Signature).Severity != diagnosis.Info })
+}
+
+// isUnknownProblem reports whether a line is a warning or an error that no rule matches.
+func (n *network) isUnknownProblem(line *event.Match) bool {
+	return line.Level >= event.LevelWarning && len(n.Rules.Match(finding.Parse(line.Text))) == 0
+}
+
+// isAccountedFor reports whether a line needs no mention as a clue, because it is routine, is the known cause, or is
+// one of the incident's failures.
 func (s search) isAccountedFor(line *event.Match) bool {
 	e := finding.Parse(line.Text)
 	matches := s.Rules.Match(e)
-	isWeighed := func(m *event.Match) bool {
-		isCause := s.g.Cause != nil && m.Signature == s.g.Cause.Signature
-		return isCause || s.Rules.Signature(m.Signature).Severity != diagnosis.Info
+	isAlike := func(m *event.Match) bool {
+		sameSignature := func(o *event.Match) bool { return o.Signature == m.Signature }
+		return m.Line == line.Line && m.Source == line.Source || slices.ContainsFunc(matches, sameSignature)
 	}
-	if s.Rules.IsRoutine(e, matches) || slices.ContainsFunc(matches, isWeighed) {
+	if s.Rules.IsRoutine(e, matches) || s.g.Cause != nil && isAlike(s.g.Cause) {
 		return true
 	}
-	return slices.ContainsFunc(s.g.Members, func(f *finding.Failure) bool {
-		return slices.ContainsFunc(f.Lines, func(m *event.Match) bool {
-			sameSignature := func(o *event.Match) bool { return o.Signature == m.Signature }
-			return m.Line == line.Line && m.Source == line.Source || slices.ContainsFunc(matches, sameSignature)
-		})
-	})
-}
-
-// newMessages returns the first line of each type of message that was new on some node as an incident began.
-func (n *network) newMessages(g *group) (lines []*event.Match) {
-	var all []*survey.Appearance
-	for _, node := range n.History.Nodes {
-		s := n.search(g, node.Name)
-		all = append(all, generic.Filter(s.between(g.start.Add(-event.Related), g.start.Add(newAfter)), s.isNew)...)
-	}
-	slices.SortStableFunc(all, func(a, b *survey.Appearance) int { return a.Line.At.Compare(b.Line.At) })
-	seen := map[string]bool{}
-	for _, a := range all {
-		isStray := a.Line.Level >= event.LevelWarning && g.start.Sub(a.Line.At) > together
-		if !seen[a.Type] && !isStray && len(lines) < maxNewMessages && n.search(g, a.Line.Node).isFirstTime(a) {
-			lines = append(lines, a.Line)
-		}
-		seen[a.Type] = true
-	}
-	return lines
+	return slices.ContainsFunc(s.g.Members,
+		func(f *finding.Failure) bool { return slices.ContainsFunc(f.Lines, isAlike) })
 }

@@ -15,7 +15,7 @@ import (
 func TestRun_Clues(t *testing.T) {
 	kinds := map[finding.ClueKind]string{
 		finding.LastWords: "last", finding.DifferentStart: "start", finding.FirstTime: "first",
-		finding.MissingAtStart: "missing",
+		finding.MissingAtStart: "missing", finding.NearOnset: "near",
 	}
 	const (
 		fails     = "a link 200-210 r1>; r1 says 0 running; "
@@ -28,8 +28,8 @@ func TestRun_Clues(t *testing.T) {
 		})
 	}), []row{
 		{"a new message", fails + "r1 says 199 flushed", "first flushed"},
-		{"the two closest", fails + "r1 says 198 paused; r1 says 199 flushed; r1 says 199.5 drained",
-			"first drained; first flushed"},
+		{"the three closest", fails + "r1 says 197.5 idled; r1 says 198 paused; r1 says 199 flushed; r1 says 199.5 drained",
+			"first drained; first flushed; first paused"},
 		{"an old message", fails + "r1 says 5,199 flushed", ""},
 		{"too early", fails + "r1 says 195 flushed", ""},
 		{"but a timeout shows late", "a link 200-210 r1> silence; r1 says 0 running; r1 says 195 flushed", "first flushed"},
@@ -37,7 +37,13 @@ func TestRun_Clues(t *testing.T) {
 		{"in a short log", "a link 20-30 r1>; r1 says 0 running; r1 says 19 flushed", ""},
 		{"on another node", fails + "r3 says 0 running; r3 says 199 flushed", ""},
 		{"a reaction to a restart", fails + "r3 stops 199; r1 says 199 flushed", ""},
-		{"an error that a rule knows", fails + "r1 warns 199 b failed", ""},
+		{"an error that a rule knows", fails + "r1 warns 199 b failed", "first b failed"},
+		{"but not after the onset", fails + "r1 warns 201 b failed", ""},
+		{"unless no rule knows it", fails + "r1 warns 201 jammed", "near jammed"},
+		{"another node names the suspect", fails + "r3 says 0 running; r3 says 199 evicted r1", "first evicted r1"},
+		{"two of one burst", fails + "r1 says 199 paused; r1 says 199 flushed; r1 says 199 drained",
+			"first paused; first flushed"},
+		{"a warning at the only start", fails + "r1 launches 199; r1 warns 199 jammed", "start jammed"},
 
 		{"last words", stops + "r1 says 198.7 paused; r1 says 198.9 flushed", "last flushed; first paused"},
 		{"a line of the shutdown", stops + "r1 says 199.05 flushed", ""},

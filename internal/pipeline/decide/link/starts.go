@@ -49,22 +49,56 @@ func (s search) startupOf(l *process.Lifetime) []*survey.Appearance {
 	return s.between(l.From, l.From.Add(startupWindow))
 }
 
-// differentStart returns the lines of the latest startup that earlier startups lacked, or had with other addresses or
-// paths. If no earlier startup is logged, only a line with the failing port is a clue.
+// differentStart returns the lines of the latest startup that a good startup lacked, or had with other addresses or
+// paths. That is an earlier one or else the one that ended the incident. Without either, only a new problem or a line
+// with the failing port is a clue.
 func (s search) differentStart() (clues []finding.Clue) {
 	latest, previous := s.starts()
 	if latest == nil {
 		return nil
 	}
+	next := s.repairingStart()
 	for _, a := range s.startupOf(latest) {
-		switch was := a.Previous; {
-		case was == nil && (s.namesFailingPort(a.Line) || previous != nil && !s.isAccountedFor(a.Line)):
-			clues = append(clues, finding.Clue{Line: a.Line, Type: a.Type})
-		case was != nil && s.startOf(was.Line) != nil && s.hasOtherSettings(a.Line, was.Line):
-			clues = append(clues, finding.Clue{Line: a.Line, Type: a.Type, Former: was.Line})
+		c := finding.Clue{Kind: finding.DifferentStart, Line: a.Line, Type: a.Type}
+		good := a.Previous
+		if good == nil && previous == nil && next != nil {
+			good = s.appearanceAt(a.Type, next.From)
+		}
+		if good != nil && s.startOf(good.Line) != nil && s.hasOtherSettings(a.Line, good.Line) {
+			c.Former = good.Line
+		}
+		isExtra := good == nil && (previous != nil || next != nil)
+		isOdd := isExtra || s.isNew(a) && (s.isKnownProblem(a.Line) || s.isUnknownProblem(a.Line))
+		if c.Former != nil || a.Previous == nil && s.namesFailingPort(a.Line) || isOdd && !s.isAccountedFor(a.Line) {
+			clues = append(clues, c)
 		}
 	}
 	return clues
+}
+
+// repairingStart returns the node's process that started as the incident ended, or nil.
+func (s search) repairingStart() *process.Lifetime {
+	from, to, ok := s.g.repairWindow()
+	if !ok {
+		return nil
+	}
+	for _, l := range slices.Backward(s.node.StartedBetween(from, to.Add(event.Simultaneous))) {
+		if isStartLogged(l) && !l.NeverRan {
+			return l
+		}
+	}
+	return nil
+}
+
+// appearanceAt returns the appearance of a type of message that may include the startup at some time, or nil. The
+// survey knows only the first line of each hour.
+func (s search) appearanceAt(messageType string, start time.Time) *survey.Appearance {
+	for _, a := range s.between(time.Time{}, start.Add(startupWindow)) {
+		if a.Type == messageType && !a.Until.Before(start.Truncate(event.KindPeriod*time.Second)) {
+			return a
+		}
+	}
+	return nil
 }
 
 // hasOtherSettings reports whether a startup line and its former counterpart differ in their addresses or paths. A
@@ -119,7 +153,7 @@ func (s search) missingAtStart() []finding.Clue {
 	}
 	for _, a := range s.startupOf(previous) {
 		if !logged[a.Type] && a.Line.Level < event.LevelWarning && !s.isAccountedFor(a.Line) {
-			return []finding.Clue{{Line: a.Line, Type: a.Type}}
+			return []finding.Clue{{Kind: finding.MissingAtStart, Line: a.Line, Type: a.Type}}
 		}
 	}
 	return nil

@@ -40,12 +40,39 @@ func (d *draft) selectForResolved() {
 		return
 	}
 	d.AfterRecovery = !isForRecurrence(d.Remediation)
+	check := d.checkForRecurrence()
 	d.Remediation = slices.DeleteFunc(d.Remediation,
 		withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm))
 	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
-	if d.leads() && d.AfterRecovery && !isExplained {
+	if !d.leads() || !d.AfterRecovery || isExplained {
+		return
+	}
+	if len(d.Remediation) == 0 {
+		d.prepend(check...)
+	}
+	if len(d.Remediation) == 0 || !d.showsWhatChanged() {
 		d.prepend(d.investigation()...)
 	}
+}
+
+// checkForRecurrence returns the check with which the plan begins, if it does, as a step for the next occurrence.
+func (d *draft) checkForRecurrence() []diagnosis.Step {
+	if len(d.Remediation) == 0 {
+		return nil
+	}
+	st := d.Remediation[0]
+	if st.Purpose != diagnosis.ToCheck || st.Command == "" || st.Recipe != nil {
+		return nil
+	}
+	st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
+	return []diagnosis.Step{st}
+}
+
+// showsWhatChanged reports whether the answer has an edit or the line of a known cause. A restart alone does not say
+// what was changed.
+func (d *draft) showsWhatChanged() bool {
+	return slices.ContainsFunc(d.Clues, func(e diagnosis.Evidence) bool { return e.Key }) ||
+		slices.ContainsFunc(d.WhatHappened, func(t diagnosis.Turn) bool { return t.Kind == diagnosis.Edited })
 }
 
 // isForRecurrence reports whether steps do not tell the repair from what follows a recovery. Advice on prevention does

@@ -25,3 +25,14 @@ func TestSelectForResolved_AfterRecovery(t *testing.T) {
 		{"and an investigation", afterRecovery("", diagnosis.ToInvestigate), true},
 	})
 }
+
+func TestSelectForResolved_KeepsTheFirstCheck(t *testing.T) {
+	isKept := func(purpose diagnosis.Purpose) any {
+		d := draft{Described: finding.Described{Finding: linked("failed 0")}}
+		d.Status, d.Remediation = diagnosis.Resolved, []step{{Do: "List the locks.", Command: "lslocks", Purpose: purpose}}
+		d.WhatHappened = []diagnosis.Turn{{Kind: diagnosis.Edited}}
+		d.selectForResolved()
+		return len(d.Remediation) == 1 && d.Remediation[0].Do == "If it recurs, list the locks."
+	}
+	check(t, []row{{"a check", isKept(diagnosis.ToCheck), true}, {"but no repair", isKept(diagnosis.ToRepair), false}})
+}

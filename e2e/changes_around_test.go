@@ -1,0 +1,42 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+)
+
+// repairedBackend has a backend that refuses connections between two restarts of its host, which also logs lines.
+func repairedBackend(t *testing.T, lines ...string) string {
+	t.Helper()
+	logs := dialLogs(hostedWiki(t, []string{
+		"09:39 tunneler-stops", "09:39:05 tunneler-starts host er1", "09:39:06 hosts wiki",
+		"09:40..10:19:40/20s backend-fails wiki connection_refused",
+		"10:20 tunneler-stops", "10:20:05 tunneler-starts host er1", "10:20:06 hosts wiki",
+		"10:20:20..10:50/20s dial-arrives wiki",
+	}, []string{"10:50 tunneler-runs"}))
+	for _, line := range lines {
+		clock, text, _ := strings.Cut(line, " ")
+		logs["host.log"] += cLine(clock, "INFO", text)
+	}
+	return logs.write(t, "")
+}
+
+func TestWhatHappened_OnePhase(t *testing.T) {
+	t.Parallel()
+	dir := repairedBackend(t, "09:10:00 pinned the route of wiki", "09:11:00 swept the cache",
+		"09:39:07 detour through 203.0.113.77", "10:19:45 dropped the override")
+	_, answer, _ := runZlog(t, "", dir)
+	_, account, _ := strings.Cut(answer, "What happened")
+	account, _, _ = strings.Cut(unwrap(account), "Evidence")
+	for _, want := range []string{
+		"pinned the route", "host started 55s before", "detour through", "dropped the override", "10:20:05",
+	} {
+		var found bool
+		if _, account, found = strings.Cut(account, want); !found || strings.Count(unwrap(answer), want) != 1 {
+			t.Fatalf("want %q once, and in order, in:\n%s", want, answer)
+		}
+	}
+	if strings.Contains(answer, "swept") {
+		t.Errorf("an unrelated line is quoted:\n%s", answer)
+	}
+}

@@ -1,0 +1,73 @@
+package describe
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+const maxChangesAround = 3
+
+// changesAround returns the restarts and edits that are closest to the start and the end of an incident with one phase.
+// It leaves out those that d, which describes c, tells in its table of members or points out in its evidence.
+func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
+	inc := c.Incident
+	if c.Origin != nil || inc == nil || inc.Schedule != nil || inc.From.IsZero() || d.Members != nil {
+		return nil
+	}
+	all := editTurns(c.Scope, slices.Concat(inc.Changes, inc.LastEdits))
+	for _, name := range inc.Involved {
+		all = append(all, startsAround(c, name)...)
+	}
+	triggers := []*event.Match{
+		cmp.Or(relatedChange(c), &finding.Change{}).Line, cmp.Or(inc.Fault, &finding.Fault{}).Trigger,
+	}
+	all = slices.DeleteFunc(all, func(t diagnosis.Turn) bool {
+		return slices.ContainsFunc(triggers,
+			func(m *event.Match) bool { return m != nil && t.Time.Sub(m.At).Abs() < time.Second })
+	})
+	distance := func(t diagnosis.Turn) time.Duration {
+		return min(t.Time.Sub(inc.From.Time).Abs(), t.Time.Sub(inc.Until.Time).Abs())
+	}
+	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int { return cmp.Compare(distance(a), distance(b)) })
+	all = all[:min(len(all), maxChangesAround)]
+	slices.SortStableFunc(all, func(a, b diagnosis.Turn) int { return a.Time.Compare(b.Time.Time) })
+	return all
+}
+
+// startsAround returns the last start of a node at the onset of the incident of c, and its last start at the recovery.
+func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
+	inc, node := c.Incident, c.Scope.History.Node(name)
+	if node == nil || name == diagnosis.ThisNode {
+		return nil
+	}
+	var before, after diagnosis.Turn
+	for _, l := range node.Lifetimes {
+		if l.StartLine() == nil || l.From.Sub(node.First) <= event.Nearby { // the startup that opens a log is no change
+			continue
+		}
+		turn := func(when string) diagnosis.Turn {
+			at := diagnosis.Time{Time: l.From}
+			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: name + " started " + when + "."}
+		}
+		ahead, left := inc.From.Sub(l.From), inc.Until.Sub(l.From)
+		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Simultaneous && left <= finding.Together
+		switch {
+		case ahead > event.Related:
+		case ahead >= time.Second:
+			before = turn(textutil.Duration(ahead) + " before the first failure")
+		case ahead >= -event.Simultaneous:
+			before = cmp.Or(before, turn("as the failures began"))
+		case isAtEnd && left > event.Simultaneous:
+			after = turn(textutil.Duration(left) + " before the incident ended")
+		case isAtEnd:
+			after = turn("as the incident ended")
+		}
+	}
+	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })
+}
