@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -16,8 +17,10 @@ func repairedBackend(t *testing.T, lines ...string) string {
 	}, []string{"10:50 tunneler-runs"}))
 	for _, line := range lines {
 		clock, text, _ := strings.Cut(line, " ")
-		logs["host.log"] += cLine(clock, "INFO", text)
+		logs["host.log"] += strings.NewReplacer("04-02", "11-22", "fn()", strings.Fields(text)[0]+"()").
+			Replace(cLine(clock, "INFO", text))
 	}
+	logs["host.log"] = strings.Join(slices.Sorted(strings.Lines(logs["host.log"])), "")
 	return logs.write(t, "")
 }
 
@@ -35,6 +38,10 @@ func TestWhatHappened_OnePhase(t *testing.T) {
 		if _, account, found = strings.Cut(account, want); !found || strings.Count(unwrap(answer), want) != 1 {
 			t.Fatalf("want %q once, and in order, in:\n%s", want, answer)
 		}
+	}
+	_, shared, _ := runZlog(t, "", "report", "-o", "markdown", "--level", "strict", dir)
+	if !strings.Contains(shared, "after the failures ended") || strings.Contains(shared, "203.0.113.77") {
+		t.Errorf("want a readable account without the address in:\n%s", shared)
 	}
 	if strings.Contains(answer, "swept") {
 		t.Errorf("an unrelated line is quoted:\n%s", answer)

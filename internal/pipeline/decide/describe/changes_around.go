@@ -56,7 +56,7 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: name + " started " + when + "."}
 		}
 		ahead, left := inc.From.Sub(l.From), inc.Until.Sub(l.From)
-		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Simultaneous && left <= finding.Together
+		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Nearby && left <= finding.Together
 		switch {
 		case ahead > event.Related:
 		case ahead >= time.Second:
@@ -64,9 +64,11 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		case ahead >= -event.Simultaneous:
 			before = cmp.Or(before, turn("as the failures began"))
 		case isAtEnd && left > event.Simultaneous:
-			after = turn(textutil.Duration(left) + " before the incident ended")
+			after = turn(textutil.Duration(left) + " before the failures ended")
+		case isAtEnd && left < -event.Simultaneous:
+			after = cmp.Or(after, turn(textutil.Duration(-left)+" after the failures ended"))
 		case isAtEnd:
-			after = turn("as the incident ended")
+			after = turn("as the failures ended")
 		}
 	}
 	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })

@@ -19,7 +19,7 @@ var clueNotes = map[finding.ClueKind]string{
 	finding.FirstTime:      "first logged just before",
 	finding.NearOnset:      "first logged then",
 	finding.LongBefore:     "first logged then",
-	finding.AtEnd:          "first logged as it ended",
+	finding.AtEnd:          "first logged near the end",
 	finding.MissingAtStart: "missing from the latest start",
 }
 

@@ -134,6 +134,20 @@ func (r clueRanker) addsTo(better []finding.Clue, c finding.Clue) bool {
 	if isRepeat || len(burst) >= maxCluesInBurst {
 		return false
 	}
+	if c.Kind == finding.AtEnd && r.followsSuccess(c.Line) {
+		return false
+	}
 	// A routine line of a startup can still show a changed setting.
 	return c.Kind == finding.DifferentStart || !r.search(r.g, c.Line.Node).isAccountedFor(c.Line)
+}
+
+// followsSuccess reports whether a line comes with a success of its node, and so is an effect of the recovery.
+func (r clueRanker) followsSuccess(line *event.Match) bool {
+	return slices.ContainsFunc(r.Matches, func(m *event.Match) bool {
+		if m.Node != line.Node {
+			return false
+		}
+		delay := line.At.Sub(m.At)
+		return delay >= -reactionTime && delay <= event.Simultaneous && r.Rules.IsSuccess(m.Signature)
+	})
 }

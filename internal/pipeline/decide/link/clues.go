@@ -41,6 +41,8 @@ type search struct {
 	g    *group
 	node *nodes.Node
 	log  *survey.Node
+
+	isSuspect bool // only then does the end of its log suggest that it stopped
 }
 
 // findClues searches every log for the lines that stand out at either end of an incident. It records the best of them
@@ -53,6 +55,7 @@ func (n *network) findClues(g *group) {
 	var found []finding.Clue
 	for _, node := range n.History.Nodes {
 		s := n.search(g, node.Name)
+		s.isSuspect = slices.Contains(r.suspects, node.Name)
 		found = slices.Concat(found, s.lastWords(), s.differentStart(), s.firstTimes(), s.missingAtStart())
 	}
 	g.Involved, g.Clues, g.NewMessages = r.involved, r.best(found), g.newAtOnset(found)
@@ -76,7 +79,7 @@ func (g *group) newAtOnset(found []finding.Clue) (lines []*event.Match) {
 
 // search returns the search for clues to g in the log of a node.
 func (n *network) search(g *group, node string) search {
-	return search{n, g, n.History.Node(node), n.Survey(node)}
+	return search{network: n, g: g, node: n.History.Node(node), log: n.Survey(node)}
 }
 
 // suspectsOf returns the nodes that most likely logged the cause: the nodes at fault or, if those are unknown, the
@@ -145,7 +148,7 @@ func (s search) endNearOnset() time.Time {
 			end = cmp.Or(s.History.LastShutdown(s.node.Name, l.End.At.Add(1)), l.End).At.Add(-reactionTime)
 		case l.End != nil:
 			end = l.End.At
-		case l.Exit == process.ExitLogEnd && !s.node.Quiet && s.g.last.Sub(s.node.Last) > event.Nearby:
+		case l.Exit == process.ExitLogEnd && s.isSuspect && !s.node.Quiet && s.g.last.Sub(s.node.Last) > event.Nearby:
 			end = s.node.Last
 		}
 		if s.g.start.Sub(end) <= lag && end.Sub(s.g.start) <= event.Simultaneous {
@@ -184,7 +187,10 @@ func (s search) firstTimes() (clues []finding.Clue) {
 // failure until its recovery.
 func (g *group) repairWindow() (from, to time.Time, ok bool) {
 	from = event.Later(event.Earlier(g.last, g.Until.Time).Add(-together), g.start.Add(event.Nearby))
-	return from, g.Until.Time, g.Status == diagnosis.Resolved && g.Until.After(from)
+	if to = g.Until.Time; !to.After(g.last) { // it is dated by its last failure, which the repair followed
+		to = to.Add(event.Nearby)
+	}
+	return from, to, g.Status == diagnosis.Resolved && g.Until.After(from)
 }
 
 // isNew reports whether the node had not logged this type of message before, in at least minBaseline of log.

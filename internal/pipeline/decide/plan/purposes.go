@@ -55,24 +55,27 @@ func (d *draft) selectForResolved() {
 	}
 }
 
-// checkForRecurrence returns the check with which the plan begins, if it does, as a step for the next occurrence.
+// checkForRecurrence returns the check with which the plan begins, if it does, as a step for the next occurrence. If
+// the cause is open, the possible causes have their own checks.
 func (d *draft) checkForRecurrence() []diagnosis.Step {
-	if len(d.Remediation) == 0 {
+	if len(d.Remediation) == 0 || len(d.Alternatives) > 0 && d.EstablishedCause() == "" {
 		return nil
 	}
 	st := d.Remediation[0]
-	if st.Purpose != diagnosis.ToCheck || st.Command == "" || st.Recipe != nil {
+	standsAlone := st.Command != "" && st.Recipe == nil && !strings.HasPrefix(st.Do, "If ")
+	if st.Purpose != diagnosis.ToCheck || !standsAlone {
 		return nil
 	}
 	st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
 	return []diagnosis.Step{st}
 }
 
-// showsWhatChanged reports whether the answer has an edit or the line of a known cause. A restart alone does not say
-// what was changed.
+// showsWhatChanged reports whether the answer has the line of a known cause, or an edit as the failures ended. A
+// restart alone does not say what was changed.
 func (d *draft) showsWhatChanged() bool {
-	return slices.ContainsFunc(d.Clues, func(e diagnosis.Evidence) bool { return e.Key }) ||
-		slices.ContainsFunc(d.WhatHappened, func(t diagnosis.Turn) bool { return t.Kind == diagnosis.Edited })
+	inc := d.Finding.Incident
+	isEdit := func(t diagnosis.Turn) bool { return t.Kind == diagnosis.Edited && t.Time.After(d.From.Time) }
+	return inc != nil && (inc.Cause != nil || len(inc.LastEdits) > 0 && slices.ContainsFunc(d.WhatHappened, isEdit))
 }
 
 // isForRecurrence reports whether steps do not tell the repair from what follows a recovery. Advice on prevention does

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -30,7 +31,7 @@ func TestSelectForResolved_KeepsTheFirstCheck(t *testing.T) {
 	isKept := func(purpose diagnosis.Purpose) any {
 		d := draft{Described: finding.Described{Finding: linked("failed 0")}}
 		d.Status, d.Remediation = diagnosis.Resolved, []step{{Do: "List the locks.", Command: "lslocks", Purpose: purpose}}
-		d.WhatHappened = []diagnosis.Turn{{Kind: diagnosis.Edited}}
+		d.Finding.Incident = &finding.Incident{Cause: &event.Match{}}
 		d.selectForResolved()
 		return len(d.Remediation) == 1 && d.Remediation[0].Do == "If it recurs, list the locks."
 	}
