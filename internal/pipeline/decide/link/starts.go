@@ -67,8 +67,11 @@ func (s search) differentStart() (clues []finding.Clue) {
 		if good != nil && s.startOf(good.Line) != nil && s.hasOtherSettings(a.Line, good.Line) {
 			c.Former = good.Line
 		}
-		isExtra := good == nil && (previous != nil || next != nil)
-		isOdd := isExtra || s.isNew(a) && (s.isKnownProblem(a.Line) || s.isUnknownProblem(a.Line))
+		isExtra := good == nil && (previous != nil || next != nil && s.isNew(a))
+		isOdd := isExtra || s.isNew(a) && s.isUnknownProblem(a.Line)
+		if s.isKnownProblem(a.Line) { // a member of a troubled cluster starts with many, all of them symptoms
+			isOdd = (isExtra || s.isNew(a)) && !s.g.Lead().IsFromHistory()
+		}
 		if c.Former != nil || a.Previous == nil && s.namesFailingPort(a.Line) || isOdd && !s.isAccountedFor(a.Line) {
 			clues = append(clues, c)
 		}
