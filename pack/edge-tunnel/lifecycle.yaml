@@ -323,6 +323,17 @@ diagnoses:
           - {see: identity-file-found, at: node, as: found}
           - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: found, within: {of: found, from: 0s, to: 10s}}
           - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller], at: node, within: {of: found, from: -1s, to: 1m}}
+      - name: stopped without having loaded it
+        confidence: likely
+        summary: >-
+          The tunneler found {found.name|its identity file}, but logged neither that it loaded nor an error. Without an
+          identity, a tunneler cannot dial or host services.
+        blame: [node]
+        steps:
+          - {see: identity-file-found, at: node, as: found}
+          - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller, tunneler-stopped], at: node, within: {of: found, from: -1s, to: 1m}}
+          - {see: tunneler-stopped, at: node, as: stop, within: {of: found, from: 1m, to: 24h}}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: found, before: stop}
       # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
       # step, by which time it has normally loaded its identities.
       - name: log ends after startup

@@ -116,3 +116,11 @@ service-stays-down:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:06/3m no-terminator wiki, 09:10 tunneler-runs]
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
   without: [client-dial-no-terminators ongoing 09:00-]
+
+# A wait of less than an hour is routine, unless the host's service fails meanwhile.
+hosted-service-fails:
+  logs:
+    gw1: [07:00 tunneler-starts gw1 er1, 07:00:01 hosts wiki, 09:00..09:30/10m mfa-awaited gw1, 09:40 file-connected gw1, 12:00 tunneler-runs]
+    anna: [07:00 tunnel-works wiki, 09:01..09:39 tunnel-fails wiki, 09:41 tunnel-works wiki, 12:00 tunnel-works wiki]
+  with: [client-mfa-code-needed over 09:00-09:40, '> dial-service-no-terminators over 09:01-09:39']
+  without: [dial-service-no-terminators over 09:01-09:39]

@@ -162,3 +162,9 @@ off-the-path:
     anna: [07:00 tunneler-starts anna er3, 09:02..09:20/20s no-terminator wiki, 10:00 tunneler-runs]
   with: [client-edge-router-unreachable ongoing 09:04-, client-dial-no-terminators over 09:02-09:20]
   without: [client-edge-router-unreachable ongoing 09:02-, '> client-dial-no-terminators over 09:02-09:20']
+
+# Two of three members are restarted with a configuration that is not valid YAML.
+members-cannot-run:
+  recording: e2e/testdata/causes/invalid-config
+  with: [config-malformed ongoing 22:00:01-, '> quorum-loss ongoing 22:03:01-']
+  without: [quorum-loss ongoing 22:03:01-, config-malformed ongoing 22:00:02-]

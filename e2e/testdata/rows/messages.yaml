@@ -18,6 +18,7 @@ controller-rejected-as-expired: '{"level":"error","msg":"handshake failed","erro
 controller-lacks-san: '{"level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [ctrl1.test]. is valid for: [localhost])"}'
 controller-port-in-use: |
   {"error":"listen tcp 0.0.0.0:1280: bind: address already in use","level":"fatal","msg":"unable to start"}
+listener-fails: '{"level":"error","msg":"failed to register with shared listener","error":"listen tcp 0.0.0.0:1280: bind: address already in use"}'
 killed-and-restarted: |
   $TIME ctrl1 systemd[1]: ziti-controller.service: A process of this unit has been killed by the OOM killer.
   $TIME ctrl1 systemd[1]: Started ziti-controller.service - OpenZiti Controller.
@@ -80,3 +81,6 @@ login-fails: 'WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth er
 edge-lost: 'WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[$1] -4095(end of file)'
 edge-back: 'INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8'
 edge-fails: 'ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[0] failed to connect to ER[$1] [$2]'
+mfa-awaited: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:717 on_event() ztx[$1.json] is requesting MFA code. Identity needs MFA'
+identity-found: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() loading identity file: $1.json'
+file-connected: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[/etc/ids/$1.json] connected to controller'

@@ -26,6 +26,9 @@ var alarms = table.New([]table.Row[*Retries, []Problem]{
 	// Dials of a service fail from 09:00 to 09:10 on several clients, each of which logs three minutes of failures.
 	{Name: "dials-keep-failing", Says: "Dials kept failing for minutes, although each log shows only some of them.",
 		Try: forEachEpisode((*Retries).isPartOfSustained)},
+	// A hosting tunneler waits for an MFA code from 09:00 to 09:40, and its service has no terminators meanwhile.
+	{Name: "hosted-service-fails", Says: "Dials to a service of this host failed for as long as the failure lasted.",
+		Try: forEachEpisode((*Retries).spansHostedOutage)},
 	// A router's attempts to reach its controller fail from 09:00, and its log ends at 09:02.
 	{Name: "logs-end-failing", Says: "The log ends during the failures, so it cannot show that they were brief.",
 		Try: forEachEpisode(func(r *Retries, e *Outage) bool { return r.isOpenAtEnd(e) && !r.isStray(e) })},
@@ -133,6 +136,18 @@ func (r *Retries) isPartOfSustained(e *Outage) bool {
 	})
 }
 
+// spansHostedOutage reports whether a service of this node began to fail with e, and did not outlast it.
+func (r *Retries) spansHostedOutage(e *Outage) bool {
+	end := event.Later(e.Last, e.Until)
+	if r.Once && e.End == Open {
+		end = event.Later(r.Log.End, r.Log.NetworkEnd)
+	}
+	return slices.ContainsFunc(r.Hosted, func(dials Outage) bool {
+		beginsWith := e.From.Sub(dials.From) < event.Nearby && dials.From.Sub(e.From) < event.Related
+		return beginsWith && dials.Last.Sub(end) < event.Nearby
+	})
+}
+
 // isOpenAtEnd reports whether the logs end before they can show that e is over. A failure that has recovered several
 // times before is expected to do so again.
 func (r *Retries) isOpenAtEnd(e *Outage) bool {
@@ -152,5 +167,5 @@ func (r *Retries) isStray(e *Outage) bool { return r.Stray().Contain(e.From, e.L
 // isConfirmed reports whether e is an outage however the log continues.
 func (r *Retries) isConfirmed(e Outage) bool {
 	proven := r.Noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return r.proven[m] })
-	return proven && (r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e))
+	return proven && (r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e) || r.spansHostedOutage(&e))
 }

@@ -30,6 +30,7 @@ type Retries struct {
 
 	Dials     Dials
 	Sustained []Outage                // the periods in which dials kept failing, perhaps due to Lines
+	Hosted    []Outage                // likewise for the services that the node hosts
 	Isolated  func(*event.Match) bool // see Series.Isolated
 	Stray     func() Periods          // see Series.Stray; rarely needed
 	Expected  func(*Outage) bool      // reports whether a planned event excuses an episode

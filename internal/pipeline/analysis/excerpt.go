@@ -1,10 +1,12 @@
 package analysis
 
 import (
+	"slices"
 	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/nodes"
 )
@@ -45,11 +47,21 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source, writers []*nodes.
 	// A search for "error" also finds a few lines of lower levels.
 	mostlyWarnings := warnings*10 >= records*8
 	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan
-	isSearchResult := x.Filtered || mostlyWarnings && span < event.Related
+	isSearchResult := x.Filtered || mostlyWarnings && span < event.Related && !slices.ContainsFunc(writers, logsStartup)
 	if x.Lines == 0 || !short && !isSearchResult {
 		return nil
 	}
 	return x
+}
+
+// logsStartup reports whether the log of n has the routine line of a startup, which a search for errors would not find.
+func logsStartup(n *nodes.Node) bool {
+	for _, l := range n.Lifetimes {
+		if m := l.StartLine(); m != nil && m.Effect != effect.StartFailed {
+			return true
+		}
+	}
+	return false
 }
 
 // hasOnlyWarnings reports whether every record of some sources is a warning or worse.

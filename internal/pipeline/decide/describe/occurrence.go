@@ -6,12 +6,10 @@ import (
 	"slices"
 	"sort"
 	"strings"
-	"time"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/raftlog"
 	"zlog/internal/pipeline/decide/finding"
 )
 
@@ -104,19 +102,4 @@ func commonErrors(c *finding.Linked, lines []*event.Match) []string {
 	errors := slices.DeleteFunc(textutil.SortedKeys(counts), func(e string) bool { return counts[e]*10 < total })
 	slices.SortStableFunc(errors, func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
 	return errors
-}
-
-// predatesLogs reports whether a repeated failure starts with the logs of all its nodes, give or take two repeats.
-func predatesLogs(c *finding.Linked) bool {
-	history := c.Scope.History
-	if t := c.Trouble(); t != nil {
-		return t.From.Sub(history.Begin()) <= raftlog.MaxDetectionTime
-	}
-	isRepeated := c.Count >= 2 && !c.From.IsZero() && c.Last.After(c.From.Time)
-	if history == nil || !isRepeated || len(c.Nodes) == 0 {
-		return false
-	}
-	interval := c.Last.Sub(c.From.Time) / time.Duration(c.Count-1)
-	before := c.From.Add(-min(2*interval, event.Related))
-	return !slices.ContainsFunc(c.Nodes, func(node string) bool { return history.Observed(node, before) })
 }

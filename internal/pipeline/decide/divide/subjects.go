@@ -68,8 +68,9 @@ func Subjects(s *finding.Scope, found []*finding.Linked) (all []Subject) {
 // isDivisible reports whether an incident with so many parts is to be told as several.
 func isDivisible(parts int) bool { return parts >= 2 && parts <= maxSubjects }
 
-// RepeatsFault reports whether two subjects of a cluster have the same fault in the same place at the same time. They
-// were then divided by mistake, as when only some services were dialed between a fault and its relapse.
+// RepeatsFault reports whether two subjects of a cluster have the same fault in the same place without a break. They
+// were then divided by mistake, as at a futile restart, or when only some services were dialed between a fault and its
+// relapse.
 func RepeatsFault(found []*finding.Linked) bool {
 	placed := generic.Filter(found, func(c *finding.Linked) bool {
 		return c.Incident != nil && c.Incident.Fault != nil && len(c.Incident.Fault.Place) > 0
@@ -77,8 +78,8 @@ func RepeatsFault(found []*finding.Linked) bool {
 	return slices.ContainsFunc(placed, func(a *finding.Linked) bool {
 		return slices.ContainsFunc(placed, func(b *finding.Linked) bool {
 			wereDivided := a.Scope != b.Scope && a.Scope.Whole() == b.Scope.Whole()
-			isSameTime := a.Incident.Overlaps(b.Incident.From.Time, b.Incident.Last.Time)
-			return wereDivided && isSameTime && a.Incident.Fault.Equal(b.Incident.Fault)
+			isUnbroken := a.Incident.Overlaps(b.Incident.From.Add(-event.Nearby), b.Incident.Last.Time)
+			return wereDivided && isUnbroken && a.Incident.Fault.Equal(b.Incident.Fault)
 		})
 	})
 }

@@ -26,6 +26,8 @@ type Linked struct {
 	Impact      *diagnosis.Impact
 	Map         *diagnosis.IncidentMap
 	Settled     []Settlement // the confirmed ones first
+
+	LocatesOutage bool // see diagnosis.Diagnosis
 }
 
 // A Settlement is what the output of the ziti CLI shows about one possible cause of a finding.
@@ -51,7 +53,7 @@ func (c *Linked) Outline() *diagnosis.Diagnosis {
 		Unmatched: c.Kind == Unknown, LineIDs: c.LineIDs,
 		Severity: c.Severity, Confidence: c.Confidence, Nodes: c.Nodes, First: c.First, Last: c.Last, Count: c.Count,
 		Status: c.Status, From: c.From, Until: c.Until, Occurrences: c.Occurrences, Stale: c.Stale, Pattern: c.Pattern,
-		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt,
+		Lasting: c.Lasting, ProvisionalAt: c.ProvisionalAt, LocatesOutage: c.LocatesOutage,
 		Role: c.Role, Explains: c.Explains, Place: c.Place, Impact: c.Impact, Map: c.Map,
 	}
 	if c.Origin != nil && c.Role != "" {

@@ -19,6 +19,7 @@ type judge struct {
 
 	logs     map[string]*health.Log        // cache for logOf
 	silences map[string][]health.Outage    // by node; see longSilences
+	hosted   map[string][]health.Outage    // cache for hostedOutages
 	restarts []time.Time                   // cache for restartTimes
 	bugs     map[event.Position][]bugMatch // cache for bugMatches
 

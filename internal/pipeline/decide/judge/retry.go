@@ -111,10 +111,16 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		Policy: p.Policy, Log: j.logOf(node), Lines: ms, NeverSucceeds: len(j.Times(p.success, nil)[node]) == 0,
 		Sustained: p.sustained, Isolated: p.isolated, Stray: p.stray, Expected: j.expected.explains, Dials: j.Dials,
 	}
+	if p.IsAPI {
+		r.Hosted = j.hostedOutages(node)
+	}
 	bySubject := groupBy(ms, p.subject)
 	for _, name := range textutil.SortedKeys(bySubject) {
 		lines := bySubject[name]
 		successes := j.successTimes(p, lines[0])
+		if p.Once && p.IsAPI {
+			successes = j.withoutEarlySuccesses(p, successes, lines)
+		}
 		r.Subjects = append(r.Subjects, health.Subject{Name: name, Lines: lines, Successes: successes})
 	}
 	return r

@@ -66,6 +66,7 @@ func Run(judged []*finding.Judged) Result {
 		c.Place = namePlace(c)
 	}
 	assignRoles(out.Found)
+	locateOutage(out.Found)
 	out.Dropped = slices.DeleteFunc(slices.Clone(all),
 		func(c *finding.Linked) bool { return slices.Contains(out.Found, c) })
 	rank.Sort(out.Found, (*finding.Linked).Outline)

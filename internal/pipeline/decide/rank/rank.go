@@ -25,8 +25,8 @@ func Findings(all []diagnosis.Diagnosis) {
 }
 
 // Sort sorts things that hold a finding into report order: current problems, earlier incidents by impact, information,
-// consequences and transient events. Within a section, ongoing outages come first, then root causes, then findings that
-// have a rule, then the most severe, most certain and oldest.
+// consequences and transient events. Within a section, a fault that locates an outage comes first, then ongoing
+// outages, then root causes, then findings that have a rule, then the most severe, most certain and oldest.
 func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 	type key struct{ cluster, subject, id string }
 	lines := map[key]int{} // of each finding and its consequences
@@ -55,6 +55,7 @@ func Sort[T any](list []T, of func(T) *diagnosis.Diagnosis) {
 				impact(a, lines[key{a.Cluster, a.Subject, a.ID}]))
 		}
 		return cmp.Or(order,
+			trueFirst(a.LocatesOutage, b.LocatesOutage),
 			trueFirst(a.IsOutage() && a.Status == diagnosis.Ongoing, b.IsOutage() && b.Status == diagnosis.Ongoing),
 			trueFirst(a.Role == diagnosis.RootCause, b.Role == diagnosis.RootCause),
 			trueFirst(!a.Unmatched, !b.Unmatched),

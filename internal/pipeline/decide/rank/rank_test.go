@@ -24,6 +24,8 @@ func parseFinding(id, traits string) diagnosis.Diagnosis {
 			d.Confidence = diagnosis.Certain
 		case "unmatched":
 			d.Unmatched = true
+		case "locates":
+			d.LocatesOutage = true
 		case "stale":
 			d.Stale = true
 		case "untimed":
@@ -54,6 +56,7 @@ func TestFindings_Order(t *testing.T) {
 		{"information before consequences", "info", "consequence critical"},
 		{"consequences before transient events", "consequence info", "transient critical"},
 		{"an ongoing outage before a root cause", "outage ongoing", "root-cause ongoing"},
+		{"the place of an outage before its symptom", "locates ongoing", "outage ongoing certain"},
 		{"an outage must be ongoing to lead", "root-cause", "outage"},
 		{"a root cause before a finding with a rule", "root-cause unmatched", ""},
 		{"a rule before severity", "warning", "unmatched"},
