@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -18,7 +17,7 @@ func (c *Linked) PredatesLogs() bool {
 	if t := c.Trouble(); t != nil {
 		return t.From.Sub(history.Begin()) <= raftlog.MaxDetectionTime
 	}
-	if history == nil || c.From.IsZero() || len(c.Nodes) == 0 {
+	if history == nil || c.From.IsZero() || len(c.Nodes) == 0 || c.beginsWithChange() {
 		return false
 	}
 	pause := c.usualPause()
@@ -33,16 +32,12 @@ func (c *Linked) usualPause() time.Duration {
 	if c.Incident == nil {
 		return health.UsualPause(c.Lines)
 	}
-	isFailure := func(m *event.Match) bool { // a rule may also cite the change that preceded its failures
-		sig := c.Scope.Rules.Signature(m.Signature)
-		return sig == nil || sig.Severity != diagnosis.Info
-	}
 	for _, f := range c.Incident.Members {
-		if pause := health.UsualPause(generic.Filter(f.Lines, isFailure)); pause > 0 {
+		if pause := health.UsualPause(f.Lines); pause > 0 {
 			return pause
 		}
 	}
-	return health.UsualPause(c.Lines)
+	return 0
 }
 
 // workedSince reports whether a service that fails throughout c was dialed successfully between a time and c's start.
@@ -53,4 +48,18 @@ func (c *Linked) workedSince(from time.Time) bool {
 		_, during := health.FirstBetween(successes, c.From.Time, c.Incident.Last.Time)
 		return before && !during
 	})
+}
+
+// beginsWithChange reports whether some failing dials are dated by a routine line well before the first of them, such
+// as a host's loss of access. That line is their onset.
+func (c *Linked) beginsWithChange() bool {
+	if c.Kind != Rule || c.Incident == nil || !c.Incident.Lead().OnDemand {
+		return false
+	}
+	failsAtStart := func(m *event.Match) bool {
+		sig := c.Scope.Rules.Signature(m.Signature)
+		return m.At.Sub(c.From.Time) <= event.Nearby && (sig == nil || sig.Severity != diagnosis.Info)
+	}
+	return !slices.ContainsFunc(c.Incident.Members,
+		func(f *Failure) bool { return slices.ContainsFunc(f.Lines, failsAtStart) })
 }
