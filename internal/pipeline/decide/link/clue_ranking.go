@@ -129,6 +129,11 @@ func (r clueRanker) addsTo(better []finding.Clue, c finding.Clue) bool {
 	if taken == maxClues || taken > 0 && c.Kind == finding.MissingAtStart {
 		return false
 	}
+	// Beside a suspect's clue, a line elsewhere must show that it is related.
+	isOfSuspect := func(o finding.Clue) bool { return slices.Contains(r.suspects, o.Line.Node) }
+	if !isOfSuspect(c) && slices.ContainsFunc(better, isOfSuspect) && !r.namesIncident(c.Line) {
+		return false
+	}
 	burst := generic.Filter(better, func(o finding.Clue) bool { return o.Line.At.Sub(c.Line.At).Abs() < time.Second })
 	isRepeat := slices.ContainsFunc(better, func(o finding.Clue) bool { return o.Type == c.Type })
 	if isRepeat || len(burst) >= maxCluesInBurst {
