@@ -24,7 +24,7 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 	t.Run("each has a finding if another message can lead", func(t *testing.T) {
 		phases := append([]phase{silent}, outages...)
 		_, out, _ := runZlog(t, "", writeTunnelers(t, map[string][]phase{"alice": phases, "bob": phases}))
-		for _, want := range []string{"2 earlier incidents\n", "Router er1 refused", "Router er2 refused"} {
+		for _, want := range []string{"2 earlier incidents\n", "router er1 were refused", "router er2 were refused"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("want %q:\n%s", want, out)
 			}
@@ -35,7 +35,7 @@ func TestIncidents_OneMessageWithFaultsInTwoPlaces(t *testing.T) {
 		if _, out, _ := runZlog(t, "", dir); !strings.Contains(unwrap(out), "one of 2 occurrences, which differ") {
 			t.Errorf("want no claim that er2 failed twice:\n%s", out)
 		}
-		if _, out, _ := runZlog(t, "", "timeline", dir); !strings.Contains(out, "✘ Router er1 refused connections for about 31m") {
+		if _, out, _ := runZlog(t, "", "timeline", dir); !strings.Contains(out, "✘ Connections to router er1 were refused for about 31m") {
 			t.Errorf("want the first router:\n%s", out)
 		}
 	})

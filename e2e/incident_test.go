@@ -70,7 +70,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 	}{
 		"many observers blame their target": {
 			map[string][]phase{"a": {apiFails(180, 240, refused)}, "b": {apiFails(181, 240, refused)}},
-			[]string{"Controller ctrl.test refused all connections from a and b, from 11:00"},
+			[]string{"Connections from a and b to controller ctrl.test are refused, from 11:00"},
 		},
 		"a name that nobody resolves": {
 			map[string][]phase{"a": {apiFails(180, 240, noName)}, "b": {apiFails(180, 240, noName)}},
@@ -105,19 +105,19 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 			},
 			[]string{
 				"Dials to wiki fail: the backend server refuses connections, from 11:00",
-				"Router er1 refused all connections from a and b, from 11:00",
+				"Connections from a and b to router er1 are refused, from 11:00",
 			},
 		},
 		"retries that stop imply recovery": {
 			map[string][]phase{"a": {apiFails(60, 90, refused)}, "b": {apiFails(60, 90, refused)}},
-			[]string{"Controller ctrl.test refused connections for about 30m, from 09:00"},
+			[]string{"Connections to controller ctrl.test were refused for about 30m, from 09:00"},
 		},
 		"a brief error does not decide the cause": {
 			map[string][]phase{
 				"a": {routerFails(120, 240, "er1", "-111/connection refused")},
 				"b": {routerFails(120, 240, "er1", "-111/connection refused"), routerFails(200, 201, "er1", "-3008/unknown node or service")},
 			},
-			[]string{"Router er1 refused all connections from a and b, from 10:00"},
+			[]string{"Connections from a and b to router er1 are refused, from 10:00"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -139,11 +139,11 @@ func TestIncidents_Fixtures(t *testing.T) {
 		status           diagnosis.Status
 	}{
 		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
-		"networks/router-machine-dead":             {"went down or lost the network connection", "Dials to service", diagnosis.Ongoing},
+		"networks/router-machine-dead":             {"went down or became unreachable", "Dials to service", diagnosis.Ongoing},
 		"networks/partial-upgrade":                 {"controller versions differ (v1.6.9 on ctrl2; v1.6.8 on ctrl1 and ctrl3)", "Dials to service", diagnosis.Ongoing},
 		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "They are still connected to er1 and er2", diagnosis.Ongoing},
-		"tunnelers/controller-down-and-back":       {"refused connections for about 7m", "could not", diagnosis.Resolved},
-		"tunnelers/one-router-down":                {"Router er2 (er2.corp.example) refused", "connected to er1, now their only router", diagnosis.Ongoing},
+		"tunnelers/controller-down-and-back":       {"were refused for about 7m", "could not", diagnosis.Resolved},
+		"tunnelers/one-router-down":                {"router er2 (er2.corp.example) are refused", "connected to er1, now their only router", diagnosis.Ongoing},
 		"tunnelers/router-certificates-expired":    {"TLS connections to routers er1 and er2 fail", "have no edge router", diagnosis.Ongoing},
 		"tunnelers/no-edge-routers":                {"No edge router is available", "Dials to services orders-db and wiki fail", diagnosis.Ongoing},
 	} {

@@ -138,7 +138,7 @@ func TestPack_DiagnosesAreComplete(t *testing.T) {
 	t.Parallel()
 	set := builtInPack(t)
 	for _, d := range set.Diagnoses {
-		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Alternatives.Get()) == 0 || len(d.References) == 0 {
+		if d.CauseText() == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Alternatives.Get()) == 0 || len(d.References) == 0 {
 			t.Errorf("%s lacks a cause, summary, remedy, verification step, alternative or reference", d.ID)
 		}
 	}

@@ -109,7 +109,7 @@ func TestVictoriaLogs_FleetReportsNetworkIncidents(t *testing.T) {
 	base, run := victoriaLogsURL(t), strconv.FormatInt(time.Now().UnixNano(), 36)
 	const refused, timeout = "-111(connection refused)", "-110(connection timed out)"
 	want := map[string]string{
-		"east": "Controller ctrl.test refused all connections from a and b",
+		"east": "Connections from a and b to controller ctrl.test are refused",
 		"west": "Tunneler a lost the network connection",
 	}
 	for cluster, logs := range map[string]map[string][]phase{

@@ -186,5 +186,5 @@ func (sig *Signature) SearchText() string {
 
 // SearchText returns the text by which a search finds the diagnosis.
 func (dg *Diagnosis) SearchText() string {
-	return strings.Join([]string{dg.ID, dg.Title, dg.Summary, strings.Join(strings.Fields(dg.Cause), " ")}, " ")
+	return strings.Join([]string{dg.ID, dg.Title, dg.Summary, strings.Join(strings.Fields(dg.CauseText()), " ")}, " ")
 }

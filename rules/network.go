@@ -99,6 +99,9 @@ type FaultText struct {
 	Symptoms []string `yaml:"symptoms"` // the rules that it explains without a failing connection
 	// the errors that it causes, if they are needed to infer it
 	Reasons          []string                `yaml:"reasons"`
+	Title            string                  `yaml:"title"`      // the headline without names
+	Confidence       diagnosis.Confidence    `yaml:"confidence"` // of the headline; by default, likely
+	Causes           Lazy[[]Cause]           `yaml:"causes"`     // what the logs leave open
 	Headline         string                  `yaml:"headline"`
 	ResolvedHeadline string                  `yaml:"resolved-headline"`
 	Summary          string                  `yaml:"summary"`

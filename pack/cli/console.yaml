@@ -41,7 +41,7 @@ signatures:
       - '404 page not found' # Go's net/http
     meaning: >-
       A server responded but has nothing at this path. For the admin console, this means that its files are missing or
-      that a proxy responded instead. The network is unaffected.
+      that a proxy responded instead.
     causes:
       - cause: The console files are not installed at the configured `location`.
         check: run `ls <location>/index.html`.

@@ -474,9 +474,7 @@ diagnoses:
     program: any
     kind: client
     severity: info
-    summary: >-
-      Clients failed to authenticate or to complete a TLS handshake. The controllers are not at fault. {node} logged
-      {failed.count} such errors.
+    summary: Clients failed to authenticate or to complete a TLS handshake. {node} logged {failed.count} such errors.
     cause: Typical sources are wrong passwords, stale tokens, scanners and health checks that use the wrong protocol.
     remedy:
       - investigate: If failures are frequent, identify the clients from the logged addresses.

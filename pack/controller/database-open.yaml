@@ -236,7 +236,6 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} did not start because the directory for {gone.path} does not exist.'
-    cause: The data volume was not mounted yet, or the configured path has changed.
     resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
     remedy:
       - check: Find the missing part of the path and locate any database files on the host.
@@ -251,6 +250,10 @@ diagnoses:
     confirm:
       - {command: "sudo ls -ld {gone.path}", expect: "no such file or directory"}
     alternatives:
+      - cause: The data volume is not mounted.
+        check: run `findmnt`.
+      - cause: The configured path has changed.
+        check: compare it with the previous config.
       - cause: A different user owns the directory.
         check: the error would be `permission denied`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
@@ -268,7 +271,6 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} cannot use its database because the file has corrupt pages.'
-    cause: Typical causes are a disk error, a copy taken while the controller was running, or truncation on a full disk.
     remedy:
       - investigate: Check the disk for errors before reusing it.
         command: sudo dmesg | grep -iE 'i/o error|bad sector'
@@ -301,8 +303,10 @@ diagnoses:
       - command: bbolt check "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db"
         expect: errors for this file or for raft.db, with the controller stopped
     alternatives:
-      - cause: A newer version wrote the database.
-        check: the error would mention a schema version.
+      - cause: The disk failed or filled up.
+        check: the kernel log has I/O errors, or the volume is full.
+      - cause: The file was copied while the controller was running.
+        check: it came from a file backup instead of a snapshot.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state]
     suppresses: [controller-panic, restart-loop]

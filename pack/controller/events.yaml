@@ -60,7 +60,7 @@ signatures:
       - {error: amqp queue full. Message}
       - {msg: service bus queue full. Message}
       - {error: service bus queue full. Message}
-    meaning: The dropped event is included in the message. The cluster is unaffected.
+    meaning: The dropped event is included in the message.
     causes:
       - The broker is down, in which case connection errors appear nearby.
       - The broker or the network cannot keep up with the event rate.
@@ -82,8 +82,7 @@ signatures:
       - {msg: amqp connection failed after exponential backoff}
       - {msg: error sending message to amqp}
     meaning: >-
-      The controller retries the event indefinitely, and drops later events once its buffer fills. The cluster is
-      unaffected.
+      The controller retries the event indefinitely, and drops later events once its buffer fills.
     causes:
       - The connection to the broker failed while an event was being sent.
     remedy: >-

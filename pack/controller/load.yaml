@@ -224,7 +224,6 @@ diagnoses:
     severity: warning
     retried: {}
     summary: '{node} rejected data model updates because its queue was full, and logged {rejected.count} such errors.'
-    cause: Clients are writing faster than Raft can commit, because of a bulk job or a slow disk or quorum.
     remedy:
       - investigate: Check the disk latency, and reduce the clients' write rate.
         command: iostat -x 5 3
@@ -246,6 +245,10 @@ diagnoses:
       - command: '@cluster list'
         expect: a stable leader, which confirms that load is filling the queue
     alternatives:
+      - cause: A bulk job writes faster than Raft can commit.
+        check: the errors stop when the job ends.
+      - cause: A disk or a voter is slow.
+        check: the errors also appear under light load.
       - cause: The cluster has no leader.
         check: the errors would report that and begin with an election.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]

@@ -283,7 +283,7 @@ signatures:
       - {stop: 30s}
       - {when: {error: use of closed network connection}} # closed only at shutdown
     meaning: >-
-      The controller, router or tunneler will not respond to `ziti agent` until it restarts. Nothing else is affected.
+      The controller, router or tunneler will not respond to `ziti agent` until it restarts.
     causes:
       - cause: The process ran out of file descriptors.
         check: run `ls /proc/<pid>/fd | wc -l`.

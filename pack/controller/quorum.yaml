@@ -47,7 +47,7 @@ signatures:
       - {after: [raft-removed-self], within: 1m} # until the former leader is stopped
     meaning: >-
       This controller cannot commit or forward the change. In 1.3.0 and later, API clients receive HTTP 503
-      `CLUSTER_NO_LEADER`. Reads and existing sessions still work.
+      `CLUSTER_NO_LEADER`. Reads do not need a leader.
     causes:
       - An election is in progress, in which case a controller logs `election won` within seconds.
       - The cluster has lost quorum, in which case `Election timeout reached` repeats with no winner.
@@ -302,28 +302,32 @@ diagnoses:
         steps:
           - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: ""}}
       - name: the unreachable voters may have a leader
+        title: Controller has no leader
         confidence: possible
-        headline: '{node} has no leader, and quorum may be lost: {missing-members}'
+        headline: '{node|This controller} has no leader, and quorum may be lost: {missing-members}'
         summary: >-
           {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
           {node} from a loss of quorum.
         steps:
           - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "no"}}
       - name: the unreachable voters may have had a leader
+        title: Controller has no leader
         confidence: possible
-        headline: '{node} had no leader for {duration}, and quorum may have been lost: {missing-members}'
+        headline: '{node|This controller} had no leader for {duration|a time}, and quorum may have been lost: {missing-members}'
         summary: >-
           {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
           {node} from a loss of quorum.
         steps:
           - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "yes"}}
       - name: enough voters are running
+        title: Cluster cannot elect a leader
         confidence: certain
         headline: 'The cluster has no leader: elections among {loss.candidates} keep failing'
         summary: By the last member list in the logs, enough voters are running, but none wins a quorum of votes.
         steps:
           - {see: fact:elections-failed, at: node, as: loss, where: {over: "no"}}
       - name: enough voters were running
+        title: Cluster cannot elect a leader
         confidence: certain
         headline: 'The cluster had no leader for {duration}: elections among {loss.candidates} kept failing'
         summary: By the member list in the logs, enough voters were running, but none won a quorum of votes.
@@ -415,7 +419,7 @@ diagnoses:
     resolved-headline: The cluster had no leader for {duration} and has recovered
     kind: fault
     severity: error
-    summary: '{node} had no leader for over a minute, so writes failed while existing connections stayed up.'
+    summary: '{node} had no leader for over a minute, so it could not accept writes.'
     cause: >-
       Electing a leader requires a connected majority. The event stream does not show why it was lost, but the
       controller logs will.
@@ -461,7 +465,7 @@ diagnoses:
       - check: Test the connection to {link.peer,peer|the peer}.
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
         run-on: '{link.member,node}'
-      - check: If the path is open but the test fails, check that the controller is running and listening.
+      - check: If the path is open but the test fails, check that the controller is running and listening there.
         command: '@status ziti-controller; @show-ports'
         run-on: "{link.peer,peer|the other controller's host}"
       - investigate: >-
@@ -495,10 +499,20 @@ diagnoses:
         summary: Both sides kept running, but their connections timed out or had no route. Neither side elected a leader.
         steps:
           - {see: fact:partition, at: node, as: link, where: {leader: "no"}}
+      - name: the member may have moved before the logs begin
+        title: Running controller is unreachable
+        confidence: possible
+        headline: '{link.members} kept running, but may not be reachable at the address that the cluster dials'
+        summary: >-
+          Connections from {link.others} to {link.address|that address} timed out or had no route. The logs begin
+          too late to tell a changed address from a network fault.
+        steps:
+          - {see: fact:partition, at: node, as: link, where: {scope: inbound}}
       - name: connection drops repeatedly
+        title: Connection between controllers keeps timing out
         confidence: possible
         severity: warning
-        headline: The connection between {node} and {peer} keeps timing out, which may be a network fault
+        headline: The connection between {node|this controller} and {peer|a peer} keeps timing out, which may be a network fault
         summary: '{node} repeatedly closed its connection to {peer} after missed heartbeats.'
         steps:
           - {see: other-controller-silent, at: node, as: silent, times: 4, in: 15m, bind: {peer: peer}}

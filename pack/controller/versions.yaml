@@ -20,7 +20,7 @@ signatures:
       within an hour.
     meaning: >-
       The named peer runs a different version from this controller. All writes are rejected, including new
-      terminators, until the versions match. Established connections are unaffected.
+      terminators, until the versions match.
     causes:
       - cause: An upgrade is in progress or skipped a controller.
         check: see the `Version` column of `ziti agent cluster list`.
@@ -70,8 +70,7 @@ signatures:
       - {error: "In a readonly state: different versions detected in cluster"}
       - {msg: "In a readonly state: different versions detected in cluster"}
     meaning: >-
-      A connected controller runs a different version, so the change was not saved. Reads and existing sessions still
-      work.
+      A connected controller runs a different version, so the change was not saved.
     causes:
       - A rolling upgrade is in progress.
       - One controller was skipped in an upgrade, or was the only one upgraded.

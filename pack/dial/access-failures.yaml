@@ -136,7 +136,6 @@ diagnoses:
     summary: The initiating router found no policy that allows the client to dial {dial.services}. {dial.whom}
     resolved-summary: >-
       The initiating router found no policy that allowed the client to dial {dial.services}. {dial.changed| }
-    cause: Either no Dial policy covers the identity and the service, or the client fails its posture checks.
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
@@ -151,6 +150,10 @@ diagnoses:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
     alternatives:
+      - cause: No Dial policy covers the identity and the service.
+        check: the policy advisor reports no Dial access.
+      - cause: The client fails a posture check.
+        check: the policy that covers it has posture checks.
       - cause: The router has not received the policy yet.
         check: 'the policy advisor would show `Dial: Y`, and dials would soon succeed.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
@@ -171,9 +174,6 @@ diagnoses:
     resolved-summary: >-
       {dial.client|The client} was not connected to an edge router that it could use for {dial.services}.
       {dial.changed| }
-    cause: >-
-      The routers may be down or unreachable, or the edge router policies and service edge router policies may have no
-      router in common.
     remedy:
       - check: >-
           List the edge routers of the identity and of the service. A dial needs an online router that is in both
@@ -193,6 +193,10 @@ diagnoses:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: no common routers, or none that are online
     alternatives:
+      - cause: The routers are down.
+        check: they are listed as offline.
+      - cause: The edge router policies and service edge router policies have no router in common.
+        check: the policy advisor reports no common router.
       - cause: The client's network blocks access to the routers.
         check: the policy advisor would show common routers online.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
@@ -213,7 +217,6 @@ diagnoses:
     resolved-summary: >-
       The controller denied {dial.client|the client} a session for {dial.services}: {dial.error|see the evidence}.
       {dial.changed| }
-    cause: This usually means a missing Dial policy or a failed posture check.
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
@@ -228,6 +231,8 @@ diagnoses:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
     alternatives:
+      - cause: No Dial policy covers the identity and the service.
+        check: the policy advisor reports no Dial access.
       - cause: A posture check is failing.
         check: 'the policy advisor would show `Dial: Y`.'
       - cause: The identity and the service have no edge router in common.
@@ -249,7 +254,7 @@ diagnoses:
     resolved-summary: >-
       {dial.client|The client} had no API session, because it could not authenticate with the controller.
       {dial.changed| }
-    cause: Without one, it cannot dial any service.
+    cause: Without an API session, a client cannot dial any service.
     remedy:
       - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.client|the name}"'
@@ -391,7 +396,7 @@ diagnoses:
       - cause: No user has tried to connect.
         check: ask the device's users.
     references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]
-    when: [{confidence: possible, headline: '{dial.client} may not be intercepting connections to service {dial.service}', steps: [{see: "fact:dial-fails", as: dial, where: {why: not-caught}}]}]
+    when: [{confidence: possible, headline: '{dial.client|The client} may not be intercepting connections to service {dial.service}', steps: [{see: "fact:dial-fails", as: dial, where: {why: not-caught}}]}]
 
   - id: dial-key-unknown-to-router
     title: Router does not have the controller's signing key
@@ -403,9 +408,6 @@ diagnoses:
     severity: error
     summary: The initiating router cannot verify session tokens (public key not found). {dial.whom}
     resolved-summary: The initiating router could not verify session tokens (public key not found). {dial.changed| }
-    cause: >-
-      This happens when a controller's certificate is renewed at runtime: routers learn the new key only when that
-      controller restarts (openziti/ziti#4116).
     remedy:
       - repair: Restart the controllers one at a time, waiting for each to rejoin.
         command: '@restart ziti-controller'
@@ -419,6 +421,10 @@ diagnoses:
       - command: "@log ziti-controller | grep 'reloading identity configuration'"
         expect: a controller logs the reload shortly before the first failed dial
     alternatives:
+      - cause: >-
+          A controller's certificate was renewed at runtime, and routers learn the new key only when it restarts
+          (openziti/ziti#4116).
+        check: the certificate is newer than the controller's process.
       - cause: A controller has just joined the cluster.
         check: the errors would stop within a minute.
     references: ["https://github.com/openziti/ziti/issues/4116"]

@@ -31,7 +31,7 @@ diagnoses:
     resolved-summary: >-
       The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at {dial.stopped|an
       unknown time}. Dials failed until the service was hosted again.
-    cause: No other identity hosts the service, so the controller cannot create circuits.
+    cause: Without a terminator, the controller cannot create circuits.
     remedy:
       - restore: Start the tunneler, unless it was stopped on purpose.
         command: '@start ziti-edge-tunnel'
@@ -148,7 +148,6 @@ diagnoses:
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but {dial.server|the backend server} responded with connection
       refused. {dial.changed| }
-    cause: The server is down, or listens on a different address or port.
     remedy:
       - check: >-
           Compare how {dial.host|the hosting tunneler} resolves and reaches the server with a host whose dials succeed.
@@ -156,19 +155,21 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
         for: others-succeed
       - repair: >-
-          Start the server at {dial.server|the service's backend address}. If it has moved, correct the address in the
-          service's host config.
+          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, correct
+          the address in the service's host config.
         for: not others-succeed
       - confirm: Confirm that it accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
-          Find out from its own log why the server at {dial.server|the service's backend address} was not listening.
+          Find out from its own log whether the server at {dial.server|the service's backend address} was listening.
         for: resolved
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: connection refused from the hosting side
     alternatives:
+      - cause: The server is down, or listens on a different address or port.
+        check: list the listening ports on its host.
       - cause: A firewall is rejecting the connections.
         check: the same connection test would succeed on the server itself.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -222,7 +223,6 @@ diagnoses:
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but {dial.server|the backend server} did not respond.
       {dial.changed| }
-    cause: The server's host is down or hung, or a firewall is dropping packets.
     remedy:
       - check: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
         for: server-down
@@ -241,8 +241,12 @@ diagnoses:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: a timeout from the hosting side
     alternatives:
-      - cause: The hosting tunneler is hung.
-        check: its log would not mention the dial.
+      - cause: The server's host is down or hung.
+        check: it does not respond to any other host.
+      - cause: A firewall is dropping packets.
+        check: the same connection succeeds on the server itself.
+      - cause: The host config has a wrong address.
+        check: compare it with the server's current address.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: no-answer}}]}]
@@ -261,7 +265,6 @@ diagnoses:
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but the hosting side reported {dial.server|the backend server} as
       unreachable. {dial.changed| }
-    cause: The server's host is down, a route to it is missing, or a firewall rejects the connections.
     remedy:
       - check: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
         for: server-down
@@ -276,6 +279,10 @@ diagnoses:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: no route to the host from the hosting side
     alternatives:
+      - cause: The server's host is down.
+        check: it does not respond to any other host.
+      - cause: A route is missing, or a firewall rejects the connections.
+        check: other hosts can reach the server.
       - cause: The host config has a wrong address.
         check: the server would have another address than the one in the log.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -296,7 +303,6 @@ diagnoses:
     resolved-summary: >-
       {dial.egress|The terminating router}, through which {dial.service} is hosted, was not connected to the
       controller. {dial.changed| }
-    cause: Either the router or its control channel is down.
     remedy:
       - repair: If the router is not running, start it.
         command: '@start ziti-router'
@@ -310,6 +316,10 @@ diagnoses:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the terminating router is offline
     alternatives:
+      - cause: The router is down.
+        check: check its status.
+      - cause: The router cannot connect to the controller.
+        check: its log shows control channel errors.
       - cause: The controller restarted and its routers are still reconnecting.
         check: the routers would be online within a minute.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -329,8 +339,8 @@ diagnoses:
       dials to {dial.services} fail. {dial.whom}
     resolved-summary: >-
       Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time}. Dials to {dial.services}
-      failed, because no other router had a terminator.
-    cause: No other router has a terminator for the service.
+      failed.
+    cause: A stopped router cannot serve its terminators.
     remedy:
       - restore: Start the router, unless it was stopped on purpose.
         command: '@start ziti-router'
@@ -366,7 +376,7 @@ diagnoses:
     resolved-summary: >-
       {dial.host|The hosting tunneler} lost its connection to {dial.egress|its edge router} at {dial.lost|an unknown
       time}, and could not host {dial.services} until it reconnected. {dial.changed| }
-    cause: The tunneler is running, but it cannot host a service without a connection to an edge router.
+    cause: A tunneler cannot host a service without a connection to an edge router.
     remedy:
       - check: Check whether the router is online, and which address it advertises.
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
@@ -405,9 +415,6 @@ diagnoses:
     resolved-summary: >-
       Dials to {dial.services} reached the terminating router, but got no response from the hosting tunneler.
       {dial.changed| }
-    cause: >-
-      The tunneler is hung or asleep, has a dead router connection, or is waiting for a backend server that does not
-      respond.
     remedy:
       - check: Check whether the hosting tunneler logs these dials.
         command: '@log-last ziti-edge-tunnel 50'
@@ -424,7 +431,9 @@ diagnoses:
       - command: ziti edge list terminators 'true limit none'
         expect: the terminator is still listed
     alternatives:
-      - cause: The backend server is slow.
+      - cause: The tunneler is hung or asleep, or has a dead router connection.
+        check: its log does not mention the dial.
+      - cause: The backend server is slow or does not respond.
         check: the hosting tunneler's log would mention the dial.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     evidence: [client-dial-failed, sdk-code-conn-closed]
@@ -440,7 +449,6 @@ diagnoses:
     severity: error
     summary: Dials to {dial.services} reach the hosting application, which rejects them. {dial.whom}
     resolved-summary: Dials to {dial.services} reached the hosting application, which rejected them. {dial.changed| }
-    cause: For a tunneler, this almost always means that it cannot connect to the backend server.
     remedy:
       - investigate: Read the reason in the hosting application's log.
         command: '@log-last ziti-edge-tunnel 50'
@@ -456,6 +464,8 @@ diagnoses:
       - command: ziti edge list terminators 'true limit none'
         expect: the terminator is listed
     alternatives:
+      - cause: The hosting tunneler cannot connect to the backend server.
+        check: its log has the error.
       - cause: The hosting application has just disconnected.
         check: the router would report that the terminator was not found.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -554,7 +564,7 @@ diagnoses:
     summary: '{dial.host|The hosting tunneler} has no API session, because it cannot authenticate with the controller.'
     resolved-summary: >-
       {dial.host|The hosting tunneler} had no API session, so it could not host {dial.services}. {dial.changed| }
-    cause: Without one, it cannot host any service.
+    cause: Without an API session, a tunneler cannot host any service.
     remedy:
       - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
         command: ziti edge list identities 'name="{dial.host|the name}"'
@@ -586,9 +596,6 @@ diagnoses:
     summary: >-
       {dial.service} has terminators, but none with the requested instance ID ({dial.instance-id|none was given}).
       {dial.whom}
-    cause: >-
-      Either the host with that ID is offline, or `dialOptions.identity` in the intercept config does not match
-      `listenOptions` in the host config.
     remedy:
       - check: List the instance IDs of the service, shown in the Identity column.
         command: ziti edge list terminators 'service.name="{dial.service}"'
@@ -602,7 +609,9 @@ diagnoses:
       - command: ziti edge list terminators 'true limit none'
         expect: terminators for the service, with other identities
     alternatives:
-      - cause: The host with that ID is restarting.
+      - cause: '`dialOptions.identity` in the intercept config does not match `listenOptions` in the host config.'
+        check: compare the two configs.
+      - cause: The host with that ID is offline or restarting.
         check: its terminator would be back within a minute.
     evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-terminator-for-instance, client-dial-no-terminators]
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -651,7 +660,6 @@ diagnoses:
     summary: '{dial.host|The hosting tunneler} is not authorized to bind {dial.services}, so dials fail.'
     resolved-summary: >-
       {dial.host|The hosting tunneler} was not authorized to bind {dial.services}, so dials failed. {dial.changed| }
-    cause: The identity has lost its Bind policy or has no edge router in common with the service.
     labels:
       dial-service-taken: "{by} loses access"
       dial-service-withdrawn: "{by} loses access"
@@ -672,6 +680,10 @@ diagnoses:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`, or no common routers'
     alternatives:
+      - cause: The identity has lost its Bind policy.
+        check: the policy advisor reports no Bind access.
+      - cause: The identity has no edge router in common with the service.
+        check: the policy advisor reports no common router.
       - cause: The bind was attempted before the policy was added.
         check: 'the policy advisor would show `Bind: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]

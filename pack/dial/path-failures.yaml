@@ -54,7 +54,6 @@ diagnoses:
     resolved-summary: >-
       {dial.router|The initiating router} accepted clients, but no controller answered its circuit requests.
       {dial.changed| }
-    cause: Its control channel is down, or the controller is not responding.
     remedy:
       - check: Test connectivity to the controller's control port.
         command: '@test-port "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"'
@@ -69,6 +68,8 @@ diagnoses:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the initiating router is offline
     alternatives:
+      - cause: The router's control channel is down.
+        check: the router is listed as offline.
       - cause: The controllers are hung.
         check: other routers would be affected too.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -86,7 +87,6 @@ diagnoses:
     summary: A router did not confirm its route in time, or no longer has the link that the route uses. {dial.whom}
     resolved-summary: >-
       A router did not confirm its route in time, or no longer had the link that the route used. {dial.changed| }
-    cause: A late confirmation points to an overloaded router or a slow control channel.
     remedy:
       - check: Check that the routers on the path are online and linked.
         command: ziti fabric list routers 'true limit none'; ziti fabric list links 'true limit none'
@@ -97,6 +97,8 @@ diagnoses:
       - command: ziti fabric list routers 'true limit none'
         expect: a router on the path is missing or offline
     alternatives:
+      - cause: A router is overloaded, or its control channel is slow.
+        check: check the load and latency of the routers on the path.
       - cause: The hosting application is not responding.
         check: the error would name a terminator.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -181,7 +183,6 @@ diagnoses:
     resolved-summary: >-
       The link from {link.from|one router} to {link.to|another} dropped and recovered {link.times} times after
       {link.since}, which points to packet loss or a firewall timeout on the path. {link.cut| }
-    cause: Each drop reroutes or breaks its circuits. Likely causes are packet loss or a firewall timeout on the path.
     remedy:
       - check: Measure packet loss between the routers for several minutes.
         command: mtr --report -c 300 "${PEER:?the hostname of the other router}"
@@ -191,6 +192,8 @@ diagnoses:
       - command: ziti fabric list links 'true limit none'
         expect: the link is currently up
     alternatives:
+      - cause: The path loses packets, or a firewall times the connection out.
+        check: both routers stay up as the link drops.
       - cause: One of the routers is in a restart loop.
         check: its log would show a startup at each drop.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]

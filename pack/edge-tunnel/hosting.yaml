@@ -155,11 +155,11 @@ signatures:
     resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
     causes:
       - id: connection-refused
-        cause: The server was probably not listening when those dials failed.
+        cause: The connections were rejected, as they are when no server is listening.
         check: run `ss -ltn` on the server.
         if: {text: [connection refused], state: [connect-fails, server-down]}
       - id: connection-timed-out
-        cause: The server's host did not respond, which points to a firewall or a host that is down.
+        cause: Nothing responded at that address.
         if: {text: [connection timed out, no route to host, host is unreachable], state: connect-fails}
       - id: name-unknown
         cause: The server's hostname did not resolve on the tunneler's host.

@@ -65,8 +65,8 @@ signatures:
 
   - id: service-withdrawn
     title: Service is no longer available to the identity
-    headline: '{subject} has lost access to {services}, probably through a policy change'
-    resolved-headline: '{subject} lost access to {services} for {duration}, probably through a policy change'
+    headline: '{subject} has lost access to {services}'
+    resolved-headline: '{subject} lost access to {services} for {duration}'
     layer: bind
     category: clients
     severity: warning
@@ -284,7 +284,6 @@ diagnoses:
     summary: >-
       The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
       identity, a tunneler cannot dial or host services.
-    cause: The file is probably unreadable, truncated or not valid JSON.
     remedy:
       - check: Check that the identity file is complete, and that the tunneler's user can read it.
         command: sudo ls -l {wait.file|the identity file}
@@ -298,6 +297,8 @@ diagnoses:
       - command: sudo ls -l {wait.file|the identity file}
         expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user
     alternatives:
+      - cause: The file is unreadable, truncated or not valid JSON.
+        check: parse it as the tunneler's user.
       - cause: The log was cut off during startup.
         check: the full log would show `{quote:identity-loaded}`.
     references: ["https://github.com/openziti/ziti-tunnel-sdk-c"]
@@ -338,7 +339,7 @@ diagnoses:
       # step, by which time it has normally loaded its identities.
       - name: log ends after startup
         confidence: possible
-        headline: 'Tunneler {node} may have failed to load its identity'
+        headline: '{node|The tunneler} may have failed to load its identity'
         summary: 'The tunneler found {wait.file|its identity file}, but the log ends before it is loaded.'
         blame: [node]
         steps:

@@ -457,7 +457,6 @@ diagnoses:
     kind: fault
     severity: warning
     summary: '{nodes} stopped logging abruptly.'
-    cause: This suggests SIGKILL, an out-of-memory kill, a power loss or a host failure.
     remedy:
       - investigate: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot
@@ -477,6 +476,10 @@ diagnoses:
       - command: last -x reboot
         expect: whether the host rebooted at that time
     alternatives:
+      - cause: It received SIGKILL, as in an out-of-memory kill.
+        check: the kernel log names the process.
+      - cause: The host lost power or failed.
+        check: '`last -x reboot` shows a boot without a shutdown.'
       - cause: The log is truncated or incomplete.
         check: peers would still have been able to reach the controller.
       - cause: A rotated log file is missing.

@@ -8,7 +8,7 @@ diagnoses:
     kind: transient
     severity: info
     summary: 'Edge router {gone.router} was deleted, or is no longer allowed for {node}.'
-    cause: Clients drop their connections to it, and use their other routers.
+    cause: Clients drop their connections to it.
     remedy:
       - investigate: Confirm that the removal was planned.
     confirm:
@@ -47,13 +47,16 @@ diagnoses:
     kind: fault
     severity: warning
     retried: {}
-    summary: >-
-      {node} rejected router {unknown.router}, which was deleted or recreated, had its certificate replaced, or
-      belongs to a different network.
-    cause: No control channel can be established.
+    summary: '{node} rejected router {unknown.router}, whose ID or certificate it does not have on record.'
     causes:
       - id: rejected-by-controller
         if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
+      - cause: The router was deleted or recreated, or its certificate was replaced.
+        check: its ID is not listed, or has a different fingerprint.
+        if: {not-text: [unknown authority]}
+      - cause: A proxy is inspecting TLS.
+        check: the issuer of the certificate that arrives is not your CA.
+        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer]}
       - {id: router-missing, if: {text: [unenrolled router]}}
     remedy:
       - check: Check the issuer of the certificate that arrives.
@@ -62,6 +65,8 @@ diagnoses:
         for: not rejected-by-controller
       - repair: If it is not your CA, exempt the router's traffic from TLS inspection.
         for: not rejected-by-controller
+      - investigate: Find out whether a proxy inspected the router's TLS traffic, or the controller's CA changed.
+        for: [resolved, not rejected-by-controller]
       - check: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti fabric list routers 'limit none'
       - repair: >-
@@ -87,18 +92,18 @@ diagnoses:
       - command: ziti fabric list routers 'limit none'
         expect: the router's ID is missing, or `-j` shows a different fingerprint
     alternatives:
-      - cause: The router's certificate has expired.
-        check: the error would show the current time and the expiry time.
+      - cause: The router's identity or CA bundle is outdated or from a different network.
+        check: compare its CA bundle with the controller's.
     suppresses: [router-reconnect-storm]
     evidence: [router-unknown-to-controller, router-fp-mismatch, router-cert-unverified, router-enroll-incomplete, router-side-hello-refused, channel-hello-failed, router-side-no-controller-at-start, cert-unknown-authority]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
       # A restarted controller learns of new routers only when the leader reconnects, after about ten seconds.
       - {confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {absent: start-controller, at: node, within: {of: unknown, from: -20s, to: 0s}}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, times: 2}]}
-      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, which was deleted or recreated, had its certificate replaced, or belongs to a different network.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
+      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, whose ID or certificate they do not have on record.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
       - {name: rejected for 30 seconds, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
       - {name: certificate from an untrusted CA, confidence: certain, summary: '{node} rejected a router whose certificate was issued by an untrusted CA.', steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
-      - {name: router does not trust the controllers, confidence: likely, headline: "{node|The router} rejected the controller's certificate: signed by unknown authority", summary: "A proxy is inspecting TLS to {refused.endpoint}, or the router's CA bundle is outdated or from a different network.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
+      - {name: router does not trust the controllers, confidence: likely, title: Router does not trust the controller's certificate, headline: "{node|The router} rejected the controller's certificate: signed by unknown authority", summary: "The certificate that arrives from {refused.endpoint} does not chain to the router's CA bundle.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
       - {name: enrollment incomplete, confidence: likely, summary: '{node} rejected router {unknown.router} because its re-enrollment was never completed.', steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
 
   - id: router-certificate-expired
@@ -189,7 +194,6 @@ diagnoses:
     resolved-headline: 'Two hosts used the identity of router {named.routerName,one.router}'
     summary: >-
       The same router ID connects from {one.host} and {two.host} in turn, and each replaces the other's control channel.
-    cause: The router's host or its identity files were probably cloned.
     remedy:
       - investigate: Find out which of {one.host} and {two.host} is the copy.
       - repair: Stop the router, and keep it from starting again.
@@ -202,6 +206,8 @@ diagnoses:
       - command: ziti fabric list routers 'limit none'
         expect: the router stays online while one of the two is stopped
     alternatives:
+      - cause: The router's host or its identity files were cloned.
+        check: a router process runs at both addresses.
       - cause: One router reconnects all the time through two NAT addresses.
         check: both addresses belong to the gateway of its site.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
@@ -275,9 +281,6 @@ diagnoses:
     severity: warning
     retried: {}
     summary: '{node} logged {broke.count} disconnects and replacements of router connections.'
-    cause: >-
-      Many routers dropping together points to the controller or its network. One router alternating between two
-      addresses points to a cloned identity.
     remedy:
       - investigate: Check {node} for a restart, hang or full disk at that time.
       - repair: If one router alternates between two addresses, stop the clone, usually the newer installation.
@@ -288,6 +291,8 @@ diagnoses:
       - command: ziti fabric list routers 'limit none'
         expect: routers alternate between online and offline
     alternatives:
+      - cause: The controller stalled, or its network failed.
+        check: many routers dropped together.
       - cause: The controller restarted.
         check: its startup would be logged just before the reconnects.
       - cause: A router's identity was cloned.

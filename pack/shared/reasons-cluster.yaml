@@ -115,8 +115,7 @@ reasons:
       - cluster has no leader
       - ClusterHasNoLeaderError
     meaning: >-
-      Electing a leader requires a quorum of more than half of the voters. Until then, writes fail, but existing
-      circuits keep working.
+      Electing a leader requires a quorum of more than half of the voters. Until then, writes fail.
     causes:
       - cause: Quorum was lost because at least half of the voters are down or partitioned.
         check: run `ziti agent cluster list` on a controller.
@@ -156,7 +155,7 @@ reasons:
     owner: operator
     texts:
       - 'In a readonly state: different versions detected in cluster'
-    meaning: The cluster rejects writes until all controllers run the same version. Existing circuits keep working.
+    meaning: The cluster rejects writes until all controllers run the same version.
     causes:
       - cause: A rolling upgrade is in progress or was not finished.
         check: review the Version column of `ziti agent cluster list`.

@@ -12,7 +12,7 @@ reasons:
       - connection refused
       - No connection could be made because the target machine actively refused it.
       - The remote computer refused the network connection.
-    meaning: The host is reachable, but the port is not accepting connections.
+    meaning: The host at that address, or a firewall on the path, rejected the connection.
     see-also: >-
       With `read udp` or `write udp`, an earlier packet reached a closed UDP port. With `lookup NAME`, the DNS server
       refused the connection; see `dns-failing`.

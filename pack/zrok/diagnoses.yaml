@@ -9,7 +9,6 @@ diagnoses:
     kind: fault
     severity: error
     summary: The zrok controller refused to create an environment, so the next command found none.
-    cause: The account token is wrong or belongs to a different instance, or the account has reached its environment limit.
     remedy:
       - check: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
         command: zrok2 status
@@ -24,6 +23,10 @@ diagnoses:
     confirm:
       - {command: ls ~/.zrok2 ~/.zrok, expect: no `environment.json`}
     alternatives:
+      - cause: The account token is wrong or belongs to a different instance.
+        check: compare it with the token in the web console.
+      - cause: The account has reached its environment limit.
+        check: count its environments in the web console.
       - cause: The second command ran as a different user.
         check: that user's home directory would have no `.zrok2` or `.zrok` even after `zrok enable` succeeds.
     references: ["https://github.com/openziti/zrok"]

@@ -24,12 +24,12 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 		t := &exportedRule{
 			kind:       "diagnosis",
 			id:         dg.ID,
-			title:      dg.Title,
+			title:      cmp.Or(v.Title, dg.Title),
 			category:   cmp.Or(v.Kind, dg.Kind),
 			severity:   cmp.Or(v.Severity, dg.Severity),
 			confidence: v.Confidence,
 			summary:    cmp.Or(v.Summary, dg.Summary),
-			cause:      oneLine(dg.Cause),
+			cause:      oneLine(dg.CauseText()),
 			remedy:     formatSteps(set.ExpandSteps(dg.Remedy.Get())),
 			links:      dg.References,
 		}

@@ -44,6 +44,9 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	if canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
 		return nil
 	}
+	if s.commitsWithoutWitness(t) {
+		return nil
+	}
 	if generic.Every(t.Members, t.isSevered) {
 		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 	}
@@ -56,6 +59,15 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	}
 	t.IsOneSided = unseen >= Quorum(possible)
 	return []*Trouble{t}
+}
+
+// commitsWithoutWitness reports whether the voters that the witness of t misses have just committed an entry without
+// it. They then have a leader, even if their logs end a moment before that of the witness.
+func (s *Snapshot) commitsWithoutWitness(t *Trouble) bool {
+	wait, isWaiting := covering(t.Witness.member.leaderless, s.At)
+	isWithout := isWaiting && s.LastWrite.Sub(wait.From) > minOutage
+	isRecent := s.At.Sub(s.LastWrite) < raftlog.MaxDetectionTime
+	return isWithout && isRecent && !slices.ContainsFunc(t.Members, func(st *Status) bool { return st.State.IsDown() })
 }
 
 // findUnwitnessedLoss counts the voters while no log shows one running. Both voters are killed at 10:00 and restarted

@@ -180,6 +180,17 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 	return []*Trouble{t}
 }
 
+// mayHaveMoved reports whether a change of address before the logs would look the same as the partition t: one member
+// has been unreachable since its log began, none of its own dials fails, and no line shows where it listens.
+func (t *Trouble) mayHaveMoved() bool {
+	st := t.Members[0]
+	if len(t.Members) > 1 || !st.HasLog || len(st.member.announcements) > 0 || !t.Snapshot.HasLeader() {
+		return false
+	}
+	failsToDial := slices.ContainsFunc(t.Snapshot.Members, func(o *Status) bool { return o.failureBy(st) != nil })
+	return !failsToDial && t.From.Sub(st.member.node.First) < event.Nearby
+}
+
 // reachesOtherSide reports whether a member that is cut off still reaches a voter outside its side: that voter rejects
 // its requests for votes, or neither of them fails to reach the other.
 func reachesOtherSide(s *Snapshot, st *Status, side []*Status) bool {

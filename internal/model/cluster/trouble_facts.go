@@ -136,6 +136,8 @@ func (r *roster) reportPartition(t *Trouble) {
 	scope := "all"
 	if t.IsPartial {
 		scope = "one"
+	} else if t.mayHaveMoved() {
+		scope = "inbound"
 	}
 	leader := "unknown"
 	if t.Snapshot.HasLeader() {
@@ -144,9 +146,13 @@ func (r *roster) reportPartition(t *Trouble) {
 		leader = "no"
 	}
 	first, peer := t.Members[0], t.Others[0]
+	reporter := r.reporterOf(first)
+	if scope == "inbound" { // the direction to test is the one that fails
+		first, peer = peer, first
+	}
 	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
 		leaderlessProofOf(t.Snapshot.At, t.Members...))
-	r.addFact(t, "partition", r.reporterOf(first), because,
+	r.addFact(t, "partition", reporter, because,
 		"members", textutil.And(Names(t.Members)), "others", textutil.And(Names(t.Others)), "scope", scope,
 		"leader", leader, "member", first.Name, "member-address", first.Address,
 		"peer", peer.Name, "address", peer.Address)

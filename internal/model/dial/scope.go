@@ -17,7 +17,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		return o.firstTime().Before(since)
 	})
 	if server := onlyFailingServer(d.failing, successes); server != "" {
-		d.scope = "Only " + server + " is affected; the service's other addresses work."
+		d.scope = "Dials to " + server + " fail, while another address of the service works."
 		return
 	}
 	if host := workingHost(d.failing, successes); host != nil {
@@ -40,7 +40,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 	}
 	if countClients(d.failing) == 1 {
 		client := cmp.Or(n.failingClient(d), "one client")
-		d.scope = fmt.Sprintf("Only %s is affected; %s can dial the service.", client, others)
+		d.scope = fmt.Sprintf("Dials from %s fail, while %s can dial the service.", client, others)
 		return
 	}
 	d.scope = fmt.Sprintf("At least %d clients are affected; %s can dial the service.", countClients(d.failing), others)

@@ -26,9 +26,9 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 	}{
 		"all": {[]*event.Match{refused(1, "08:00:00", "anna", "db:1"), refused(2, "08:05:00", "ben", "db:1")}, ""},
 		"one of many": {append(others(1, 30), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:10:00", "anna", "db:1")),
-			"Only anna is affected; 29 other clients can dial the service."},
+			"Dials from anna fail, while 29 other clients can dial the service."},
 		"one address": {append(others(1, 9, "server db2:1"), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "ben", "db:1")),
-			"Only db:1 is affected; the service's other addresses work."},
+			"Dials to db:1 fail, while another address of the service works."},
 		"failing clients unknown": {append(others(1, 9), failedDial("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
 	} {
 		if got := newNetwork(c.lines...).AnalyzeService("billing").scope; got != c.want {

@@ -91,7 +91,7 @@ var captures = map[Effect][]Capture{
 		oneOf("self", "client router"),
 		oneOf("role", "client"),
 		oneOf("sees", "yes no"),
-		oneOf("login", "refused"),
+		oneOf("login", "refused unreachable"),
 		oneOf("starts", "yes"),
 		oneOf("hosts", "yes"),
 		oneOf("barred", "yes")),

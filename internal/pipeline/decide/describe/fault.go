@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
@@ -33,15 +34,19 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	if d.Dial != nil && fault.Reason != nil && fault.Reason.Owner == "self" {
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
-	d.Cause = ""
 	if summary != d.Summary {
 		d.Summary = upperKind(rules.Fill(summary, value))
 	}
-	d.Alternatives = []diagnosis.AlternativeCause{}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation, Shows: sharedCauses(c)}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
+	}
+	atPlace := at
+	atPlace.Shows = func(id rules.SharedCause, _ []string) logic.Truth { return at.Shows(id, fault.Place.Names()) }
+	listCauses(d, c.Scope.Rules.OpenCauses(text.Causes.Get(), value, atPlace))
+	if d.Confidence != diagnosis.Possible { // a doubt about the lines also applies to what follows from them
+		d.Confidence = cmp.Or(text.Confidence, diagnosis.Likely)
 	}
 	advice.Fault = &finding.Procedure{Steps: steps, Value: value, At: at}
 	d.Defect = nil
@@ -50,6 +55,26 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	})
 	d.Fault = text.Label()
 	return true
+}
+
+// listCauses leaves the cause of d open between some possible causes.
+func listCauses(d *diagnosis.Diagnosis, causes []rules.Cause) {
+	d.Cause, d.Alternatives = rules.SplitCauses(&rules.Meaning{Causes: causes})
+}
+
+// titleByFault gives d the title of the fault that its headline describes, if any. Occurrences that may have another
+// cause keep the title of the rule.
+func titleByFault(d *diagnosis.Diagnosis, set *rules.Set) {
+	text := set.FaultText(d.Fault)
+	if text == nil {
+		return
+	}
+	if d.PlacesDiffer {
+		for i := range d.Occurrences {
+			d.Occurrences[i].Title = cmp.Or(d.Occurrences[i].Title, d.Title)
+		}
+	}
+	d.Title = cmp.Or(text.Title, d.Headline)
 }
 
 // faultHeadline returns the headline of the fault behind the incident of c, or "" if there is none, and the values for

@@ -34,6 +34,7 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 	case bug != nil:
 		guess.check = "Confirm the bug by comparing your version and symptoms with " + bug.Bug.Issue + "."
 		if strings.HasPrefix(d.Title, bug.Title) {
+			guess.before, guess.after = "This may be a known bug: ", ""
 			return guess
 		}
 		return &uncertainty{after: " (may be a known bug)", check: guess.check} // the title only quotes the line

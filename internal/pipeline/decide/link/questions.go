@@ -174,6 +174,15 @@ func rejectsEveryRouter(h *hypothesis) answer {
 // namesPeers asks whether the logs name the peers of the place.
 func namesPeers(h *hypothesis) answer { return plainly(len(h.Others.Names()) > 0) }
 
+// lacksOneRecord asks whether the place fails to resolve only one peer, with an error that is listed for the fault.
+func lacksOneRecord(h *hypothesis) answer {
+	missesBackend := func(f *finding.Failure) bool { return f.Layer == rules.BackendLayer && f.Class == rules.DNS }
+	if h.class != rules.DNS || len(h.Others.Names()) != 1 || slices.ContainsFunc(h.g.Members, missesBackend) {
+		return no
+	}
+	return hasReason(h)
+}
+
 // dialsPeers asks whether the place opens the failing connections. By default, routers dial their controllers, so a
 // controller that has lost routers does not.
 func dialsPeers(h *hypothesis) answer {
@@ -251,7 +260,7 @@ func loggedShutdown(h *hypothesis) answer {
 func keptRunning(h *hypothesis) answer {
 	from, to := h.middle()
 	return h.ofEach(func(node string) answer {
-		history := h.n.History
+		history, from := h.n.History, h.afterEarlyStart(node, from)
 		start := history.NextStart(node, from)
 		line := history.NextLine(node, from)
 		then := history.PeriodsOf(node).At(from)
@@ -274,6 +283,24 @@ func keptRunning(h *hypothesis) answer {
 		}
 		return no.because(line, "%s logged nothing until it started again", node)
 	})
+}
+
+// afterEarlyStart returns from when the state of a node can explain the incident. That is from, unless the node was
+// stopped then, and connections to it timed out for most of the incident after it had started again.
+func (h *hypothesis) afterEarlyStart(node string, from time.Time) time.Time {
+	start := h.n.History.NextStart(node, from)
+	wasStopped := h.n.History.PeriodsOf(node).At(from).State == diagnosis.MemberStopped
+	if h.class != rules.Silence || !wasStopped || start.IsZero() {
+		return from
+	}
+	outlastsStop := func(e finding.Edge) bool {
+		isTimeout := e.Target.Name == node && e.Class == rules.Silence
+		return isTimeout && e.Line.LastAt.Sub(start) > max(lag, start.Sub(h.g.start))
+	}
+	if slices.ContainsFunc(h.edges, outlastsStop) {
+		return start.Add(event.Nearby)
+	}
+	return from
 }
 
 // wasRunning asks whether the node ran during the incident, by its own log or, if that does not show it, because a node
@@ -307,6 +334,8 @@ func fellSilent(h *hypothesis) answer {
 			return no.because(line, "%s kept logging", node)
 		case endsWithin && h.n.History.NextStart(node, h.g.start).IsZero():
 			return no.because(nil, "%s kept logging", node) // dials, which NextLine leaves out
+		case h.g.last.Sub(h.g.start) < event.Nearby: // an idle tunneler has not yet noticed a dead connection
+			return notObserved.because(nil, "the failures are too brief to show that %s stopped logging", node)
 		case h.n.HidesSuccesses(node) || from.Sub(end) > lag || !to.After(from):
 			return notObserved.because(nil, "the log of %s does not show whether it was running", node)
 		}

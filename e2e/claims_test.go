@@ -1,0 +1,52 @@
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestClaims_OnlyWhatTheLinesShow(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string]struct{ says, never string }{
+		"early-partition":   {"no leader", "lost quorum"},
+		"moved-before-logs": {"a changed address", "partition"},
+		"host-times-out":    {"gw-dc1", "API session"},
+	} {
+		d := diagnoseJSON(t, "", filepath.Join("testdata", "claims", dir)).Diagnoses[0]
+		text := strings.Join([]string{d.Title, d.Headline, d.Summary}, "\n")
+		if !strings.Contains(text, want.says) || strings.Contains(text, want.never) {
+			t.Errorf("%s: want %q without %q:\n%s", dir, want.says, want.never, text)
+		}
+	}
+}
+
+func TestClaims_FaultSuppliesTitleConfidenceAndCauses(t *testing.T) {
+	t.Parallel()
+	d := diagnoseJSON(t, "", "testdata/networks/router-machine-dead").Diagnoses[0]
+	if d.Title != "Node is down or unreachable" || d.Confidence != diagnosis.Likely {
+		t.Errorf("title %q, confidence %s", d.Title, d.Confidence)
+	}
+	if d.EstablishedCause() != "" || len(d.Alternatives) == 0 {
+		t.Errorf("cause %q, alternatives %v", d.Cause, d.Alternatives)
+	}
+}
+
+func TestClaims_FaultsGuessOnlyInTheirCauses(t *testing.T) {
+	t.Parallel()
+	for _, f := range builtInPack(t).FaultTexts() {
+		text := f.Headline + f.ResolvedHeadline + f.Summary + f.ResolvedSummary
+		for _, guess := range []string{"probably", "points to", "suggests"} {
+			if strings.Contains(text, guess) {
+				t.Errorf("%s says %q", f.ID, guess)
+			}
+		}
+		for _, c := range f.Causes.Get() {
+			if c.Check == "" {
+				t.Errorf("%s: %q has no check", f.ID, c.Cause)
+			}
+		}
+	}
+}
