@@ -80,7 +80,8 @@ func (id Identity) Renamed(name func(string) string) Identity {
 
 // Meets reports whether two incidents have a service, a connection, a place or a member in common.
 func (id Identity) Meets(other Identity) bool {
-	if slices.ContainsFunc(id.Connections, func(c FailedConnection) bool { return slices.Contains(other.Connections, c) }) {
+	isShared := func(c FailedConnection) bool { return slices.Contains(other.Connections, c) }
+	if slices.ContainsFunc(id.Connections, isShared) {
 		return true
 	}
 	return textutil.Intersect(id.Services, other.Services) || textutil.Intersect(id.Places, other.Places) ||

@@ -92,8 +92,8 @@ func (a *Answer) labelQuotedCrash(crash diagnosis.Crash) bool {
 	return true
 }
 
-// quotesCrash reports whether e is the line of a crash or the panic right after it, or else the line of an earlier crash
-// with the same message.
+// quotesCrash reports whether e is the line of a crash or the panic right after it, or else the line of an earlier
+// crash with the same message.
 func quotesCrash(e diagnosis.Evidence, crash diagnosis.Crash) bool {
 	if e.Source == crash.Source && e.Line == crash.Line {
 		return true

@@ -157,7 +157,8 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	_, end := j.Span(ms[0].Node)
 	p.lines = append(p.lines, ms...)
 	p.confirmed = true
-	p.occurrences = append(p.occurrences, health.PersistentOccurrences(health.Failures(ms), successes, isObservable, end))
+	p.occurrences = append(p.occurrences,
+		health.PersistentOccurrences(health.Failures(ms), successes, isObservable, end))
 }
 
 // addRetried adds to p the outages among the failed attempts on one node, and adds the interruptions to j.Brief.

@@ -156,7 +156,19 @@ func (d *draft) restoreConsequences() {
 			restores = append(restores, generic.Filter(effect.Remediation, withPurpose(diagnosis.ToRestore))...)
 		}
 	}
+	if d.cannotStart() { // starting its process again is futile before the repair
+		restores = slices.DeleteFunc(restores,
+			func(st diagnosis.Step) bool { return textutil.Intersect(st.RunOn.Hosts, d.Nodes) })
+	}
 	d.prepend(restores...)
+}
+
+// cannotStart reports whether the finding is a fault of a process that was over before it had finished starting.
+func (d *draft) cannotStart() bool {
+	return rules.Layer(d.Layer) == rules.ProcessLayer && slices.ContainsFunc(d.Nodes, func(name string) bool {
+		n := d.Finding.Scope.History.Node(name)
+		return n != nil && n.LastLifetime() != nil && n.LastLifetime().NeverRan
+	})
 }
 
 // dropRepeats drops the steps that repeat an earlier one, and all confirmations but the first.
