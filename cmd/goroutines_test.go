@@ -1,14 +1,21 @@
 package cmd
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
 
 func TestDiagnose_CountsGoroutines(t *testing.T) {
 	t.Parallel()
+	id := 9
 	dump := func(n int, function string) string {
-		return strings.Repeat("goroutine 7 [select]:\ngithub.com/openziti/"+function+"(0xc000123000)\n\tx/y.go:40 +0x1a\n\n", n)
+		var text strings.Builder
+		for range n {
+			id++
+			fmt.Fprintf(&text, "goroutine %d [select]:\ngithub.com/openziti/%s(0xc000123000)\n\tx/y.go:40 +0x1a\n\n", id, function)
+		}
+		return text.String()
 	}
 	const agent = "goroutine 9 [running]:\nruntime/pprof.writeGoroutineStacks({0x1})\n\truntime/pprof/pprof.go:1 +0x1\n\n"
 	const leak, unknown = "sdk-golang/xgress.(*LinkSendBuffer).drainDeadlines", "ziti/v2/router/forwarder.(*Sweeper).await"

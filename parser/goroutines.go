@@ -22,6 +22,7 @@ const (
 
 	maxPileUps       = 3    // per dump
 	maxStacks        = 1024 // distinct stacks that are counted
+	maxIDs           = 1024 // a dump starts with its oldest goroutines, which the next dump repeats
 	maxCountedBytes  = 4 << 10
 	pileUpLineFormat = "\n...%d goroutines have this stack"
 )
@@ -42,6 +43,8 @@ type stackCount struct {
 type goroutineCounter struct {
 	stacks      map[string]*stackCount // by the names of the functions
 	connections int
+	ids         map[string]bool
+	earlier     []*stackCount // the pile-ups of a dump that this one was appended to
 
 	current   stackCount // its line is 0 between goroutines
 	functions []byte
@@ -52,6 +55,7 @@ func (c *goroutineCounter) addLine(p []byte, line int) {
 	switch {
 	case isGoroutineHeader(p):
 		c.endGoroutine()
+		c.noteID(p)
 		if bytes.Contains(p, []byte("[IO wait")) {
 			c.connections++
 			return
@@ -64,6 +68,21 @@ func (c *goroutineCounter) addLine(p []byte, line int) {
 		if call := bytes.LastIndexByte(p, '('); call > 0 && p[len(p)-1] == ')' {
 			c.functions = append(append(c.functions, p[:call]...), '\n')
 		}
+	}
+}
+
+// noteID starts another dump if a header repeats the ID of a goroutine. Each thread has a goroutine 0.
+func (c *goroutineCounter) noteID(header []byte) {
+	id, _, _ := bytes.Cut(bytes.TrimPrefix(header, []byte("goroutine ")), []byte(" "))
+	if c.ids[string(id)] {
+		earlier := c.takePileUps()
+		c.earlier = earlier
+	}
+	if c.ids == nil {
+		c.ids = map[string]bool{}
+	}
+	if len(c.ids) < maxIDs && string(id) != "0" {
+		c.ids[string(id)] = true
 	}
 }
 
@@ -86,6 +105,9 @@ func (c *goroutineCounter) takePileUps() (found []*stackCount) {
 		if s.count >= minPileUp && float64(s.count) > maxPerConnection*float64(c.connections) {
 			found = append(found, s)
 		}
+	}
+	if len(found) == 0 { // the last dump may be cut off
+		found = c.earlier
 	}
 	*c = goroutineCounter{}
 	slices.SortFunc(found, func(a, b *stackCount) int {

@@ -9,16 +9,18 @@ import (
 	"zlog/internal/data/event"
 )
 
-func goroutines(n int, state, function string) string {
-	var dump strings.Builder
-	for i := range n {
-		fmt.Fprintf(&dump, "goroutine %d [%s]:\ngithub.com/openziti/ziti/router.(*T).%s(0xc%d)\n\trouter/t.go:40 +0x1a\n\n",
-			i+1, state, function, i)
-	}
-	return dump.String()
-}
-
 func TestDump_PileUps(t *testing.T) {
+	id := 0
+	goroutines := func(n int, state, function string) string {
+		var dump strings.Builder
+		for i := range n {
+			id++
+			fmt.Fprintf(&dump, "goroutine %d [%s]:\ngithub.com/openziti/ziti/router.(*T).%s(0xc%d)\n\trouter/t.go:40 +0x1a\n\n",
+				id, state, function, i)
+		}
+		return dump.String()
+	}
+	leak := goroutines(600, "select", "leak")
 	idle := goroutines(300, "select", "idle")
 	for _, test := range []struct {
 		name, dump string
@@ -29,6 +31,8 @@ func TestDump_PileUps(t *testing.T) {
 		{"states differ", goroutines(300, "select", "leak") + goroutines(300, "select, 9 minutes", "leak"), []string{"1 600"}},
 		{"one for each connection", goroutines(700, "IO wait", "rxer") + goroutines(700, "select", "txer"), nil},
 		{"after a signal", "SIGQUIT: quit\n\n" + goroutines(600, "select", "leak"), []string{"3 600"}},
+		{"appended dumps", idle + idle, nil},
+		{"appended pile-ups", leak + leak, []string{"2401 600"}},
 		{"two dumps", idle + "SIGQUIT: quit\n" + idle, nil},
 	} {
 		var got []string
