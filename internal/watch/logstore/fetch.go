@@ -290,6 +290,7 @@ func (r *fetchRun) fetchChunk(ctx context.Context, c chunk) chunkResult {
 		}
 		r.stopSplitting.Store(true)
 	}
+	c.useCountedNames(g.lines)
 	sortByTime(g.lines)
 	return g
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -76,4 +77,27 @@ func (c chunk) shortfall(lines []Line) (missing int64, span Span) {
 		}
 	}
 	return missing, Span{later(span.From, c.span.From), earlier(span.To, c.span.To)}
+}
+
+// useCountedNames gives each line the node name under which the store counted it.
+func (c chunk) useCountedNames(lines []Line) {
+	counted := map[string]bool{}
+	for _, b := range c.buckets {
+		counted[b.Node] = true
+	}
+	for i := range lines {
+		lines[i].Node = countedName(counted, lines[i].Node)
+	}
+}
+
+// countedName returns the key of a line's node. An Elasticsearch normalizer lowercases the name in counts, but not in
+// documents.
+func countedName[T any](counted map[string]T, node string) string {
+	if _, ok := counted[node]; ok {
+		return node
+	}
+	if _, ok := counted[strings.ToLower(node)]; ok {
+		return strings.ToLower(node)
+	}
+	return node
 }

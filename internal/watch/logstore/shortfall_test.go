@@ -134,3 +134,13 @@ func TestTail_ShortResponseNeitherLosesNorRepeatsLines(t *testing.T) {
 		t.Errorf("%d lines, %v", emitted, err)
 	}
 }
+
+func TestChunk_NodeIsCountedInLowerCase(t *testing.T) {
+	for counted, want := range map[string]string{"CTRL1": "CTRL1", "ctrl1": "ctrl1", "ctrl2": "CTRL1"} {
+		lines := []Line{lineAt("CTRL1", 0, "started")}
+		chunk{buckets: []Bucket{{Node: counted}}}.useCountedNames(lines)
+		if lines[0].Node != want {
+			t.Errorf("counted as %s: got %s, want %s", counted, lines[0].Node, want)
+		}
+	}
+}

@@ -91,7 +91,7 @@ func (s *Stream) reportError(err error, lost bool) {
 }
 
 func (s *Stream) write(l Line) error {
-	if w := s.writers[l.Node]; w != nil {
+	if w := s.writers[countedName(s.writers, l.Node)]; w != nil {
 		_, err := io.WriteString(w, l.Text+"\n")
 		return err
 	}
