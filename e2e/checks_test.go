@@ -104,25 +104,36 @@ func TestChecks_PipedOutput(t *testing.T) {
 		noInstance       = "testdata/checks/dial-identity-unmatched/laptop-17.log.gz"
 		dials, binds     = "Dial: Y Bind: N", "Dial: N Bind: Y"
 	)
+	whole := func(rows string) string { return "$ ziti edge policy-advisor services orders-db -q\n" + rows + "$\n" }
+	const noAccess, noPort = "testdata/checks/dial-access-revoked/laptop-17.log.gz", "testdata/checks/port-not-allowed/gw-dc1.log.gz"
 	client := adviceRow("laptop-17", 2, "orders-db", 2, 2, 2, dials)
 	for _, c := range []struct{ name, logs, output, fault string }{
 		{"the service has no router", noRouter, adviceRow("laptop-17", 2, "wiki", 0, 0, 0, dials), "service-router-policy-missing"},
 		{"the routers are offline", noRouter, adviceRow("laptop-17", 2, "wiki", 2, 0, 2, dials), "allowed-routers-offline"},
-		{"the log is named differently", noRouter, adviceRow("Anna", 0, "wiki", 2, 0, 0, dials), "edge-router-policy-missing"},
+		{"another identity", noRouter, adviceRow("Anna", 0, "wiki", 2, 0, 0, dials), ""},
 		{"another service", noRouter, adviceRow("laptop-17", 2, "crm", 0, 0, 0, dials), ""},
 		{"other identities", noRouter,
 			adviceRow("a", 0, "wiki", 2, 0, 0, dials) + adviceRow("b", 0, "wiki", 2, 0, 0, dials), ""},
-		{"the host has no router", noHost, client + adviceRow("gw", 0, "orders-db", 2, 0, 0, binds), "edge-router-policy-missing"},
+		{"the host has no router", noHost, whole(client + adviceRow("gw", 0, "orders-db", 2, 0, 0, binds)), "edge-router-policy-missing"},
 		{"one of two hosts has a router", noHost,
 			adviceRow("gw1", 0, "orders-db", 2, 0, 0, binds) + adviceRow("gw2", 2, "orders-db", 2, 2, 2, binds), ""},
-		{"nobody may bind", noHost, client, "bind-policy-missing"},
+		{"nobody may bind", noHost, whole(client), "bind-policy-missing"},
+		{"the host's row may be missing", noHost, client, ""},
+		{"the router is back", noRouter, client, "router-available-now"},
+		{"the access is back", noAccess, adviceRow("laptop-17", 2, "wiki", 2, 2, 2, dials), "access-granted-now"},
+		{"a host without a config", noHost,
+			readText(t, "testdata/checks/host-config-missing/output.txt") + terminatorTable("orders-db", ""), "terminator-listed-now"},
+		{"only one service is hosted", noHost,
+			strings.Replace(terminatorTable("orders-db", ""), `'service.name="orders-db"'`, "-j", 1), "terminator-still-missing"},
+		{"the port is allowed", noPort,
+			strings.Replace(readText(t, "testdata/checks/port-not-allowed/output.txt"), "443", "8080", 1), "port-allowed-now"},
 		{"the client's row says nothing about hosts", noHost,
 			"$ ziti edge policy-advisor identities laptop-17 orders-db -q\n" + client, ""},
 		{"another host is connected", noInstance, terminatorTable("wiki", "wiki-2"), "instance-not-bound"},
 		{"the host is back", noInstance, terminatorTable("wiki", "wiki.corp.ziti"), ""},
 	} {
 		findings := diagnoseJSON(t, c.output, c.logs, "-").Diagnoses
-		i := slices.IndexFunc(findings, func(d diagnosis.Diagnosis) bool { return d.Impact != nil })
+		i := slices.IndexFunc(findings, func(d diagnosis.Diagnosis) bool { return !d.First.IsZero() })
 		if i < 0 || findings[i].Fault != c.fault {
 			t.Errorf("%s: want the fault %q in %+v", c.name, c.fault, findings)
 		}

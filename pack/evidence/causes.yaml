@@ -58,10 +58,11 @@ network:
       headline: No service edge router policy gives {service} an edge router
       summary: No identity can dial or host a service that has no edge router.
       steps:
-        - repair: >-
-            Create a service edge router policy. This one allows every router, which is usual, because service policies
-            still control access.
-          command: ziti edge create service-edge-router-policy {service}-routers --service-roles @{service} --edge-router-roles '#all'
+        - check: Choose an online router that the clients and hosts of {service} can use.
+          command: ziti edge list edge-routers 'limit none'
+          if: {unknown: router}
+        - repair: Create a service edge router policy.
+          command: ziti edge create service-edge-router-policy {service}-routers --service-roles @{service} --edge-router-roles @{router|the name of the router}
           risky: true
           for: no-router-policy
         - confirm: Confirm that the policy advisor shows common routers.
@@ -111,8 +112,9 @@ network:
         - confirm: Confirm that the service has a terminator.
           command: ziti edge list terminators 'service.name="{service}"'
     - id: intercepted-port-not-allowed
-      claim: the host config of {service} does not allow all intercepted ports
-      headline: 'Service {service} intercepts ports that its host config does not allow: {names}'
+      claim: the host config of {service} does not allow the dialed ports
+      symptoms: [host-address-not-allowed, host-config-forbids-destination] # the rules that capture rejected-port
+      headline: 'Clients dial {service} on ports that its host config does not allow: {names}'
       summary: The hosting side forwards the dialed port only if it is in `allowedPortRanges`, and rejects other dials.
       steps:
         - repair: >-
@@ -155,8 +157,57 @@ network:
     - id: link-missing
       claim: 'there is still no link between {routers|the routers}'
 
+    # The output shows what the failing lines missed. It has no time, so the incident stays open until a retry succeeds.
+    - id: router-available-now
+      claim: an online router is available to {names} for {service}
+      symptoms: [no-edge-router-for-identity, dial-router-not-allowed, client-dial-no-routers-for-service]
+      headline: No edge router was available to {names} for {service}, but one is now
+      summary: >-
+        The logged attempts had no allowed router, but the output of the ziti CLI shows one. If the output is newer than
+        the errors, a policy has changed or a router has reconnected.
+      steps:
+        - check: Retry {service} from {names}.
+        - confirm: If any identity or service still fails, run the policy advisor for that pair.
+          command: ziti edge policy-advisor identities {identity|the identity} {failing-service|the service} -q
+    - id: access-granted-now
+      claim: a policy allows {names} to {verb} {service}
+      symptoms: [service-withdrawn, dial-not-offered, client-not-offered-service, dial-no-policy,
+        client-dial-not-permitted, host-lost-bind-access]
+      headline: A {access} policy now allows {names} to {verb} {service}
+      summary: The logs show a loss of access, but the policy advisor shows access. It does not evaluate posture checks.
+      steps:
+        - check: Retry {service} from {names}.
+        - confirm: If it still fails, look for posture checks in the policies of {service}.
+          command: ziti edge list service-policies 'true limit none'
+    - id: terminator-listed-now
+      claim: '{service} has a terminator'
+      symptoms: [dial-service-no-terminators, client-dial-no-terminators, dial-nobody-hosts, circuit-no-terminators]
+      headline: Service {service} had no terminators, but one is listed now
+      summary: If the list is newer than the errors, a host has bound {service} since then.
+      steps:
+        - check: Retry a dial to {service}.
+        - confirm: If any service still fails, list the terminators again, and add the log of its hosting tunneler.
+          command: ziti edge list terminators 'limit none'
+    - id: terminator-still-missing
+      claim: '{service} still has no usable terminator'
+      headline: Service {service} still has no usable terminator
+      summary: The list shows a terminator for another service that failed, so retry that service.
+      steps:
+        - repair: Start the tunneler or application that hosts {service}, if it is stopped.
+        - check: If it is running, check that its identity has Bind access and an online edge router.
+          command: ziti edge policy-advisor services {service} -q
+        - confirm: Confirm that the service has a terminator.
+          command: ziti edge list terminators 'service.name="{service}"'
+    - id: port-allowed-now
+      claim: the host config of {service} allows the dialed ports
+      symptoms: [dial-address-not-allowed]
+      headline: 'The host config of {service} now allows the ports that were rejected: {names}'
+      summary: If the output is newer than the errors, the config has changed since then.
+      steps:
+        - confirm: Retry a dial to {service}.
+
 recipes:
   - id: recipe-give-output-back # added to the first step whose output would decide a cause
     title: Give zlog the output of a check
     steps:
-      - do: zlog can read the output, if you add it to the logs as a file.
+      - do: zlog can read the output, if you save it with the prompts around it.

@@ -53,7 +53,57 @@ diagnoses:
     explains: [dial-egress-offline, dial-nobody-hosts]
     when:
       - confidence: certain
-        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: "1"}}]
+        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: "1", unfiltered: "true"}}]
       - confidence: certain
         summary: "Every terminator of {f.services} is on one of the offline routers {f.routers}."
-        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: ">1"}}]
+        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: ">1", unfiltered: "true"}}]
+      - confidence: likely
+        summary: >-
+          Every listed terminator of {f.services} is on an offline router: {f.routers}. The list does not show whether
+          it had a filter.
+        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {unfiltered: "false"}}]
+
+  - id: listed-routers-all-offline
+    title: Every listed router is offline
+    headline: "Every listed router is offline: {f.routers}"
+    kind: fault
+    severity: error
+    summary: No router in the list is connected to the controller.
+    cause: Clients need an online edge router to dial or host a service.
+    remedy:
+      - check: Check that the router is enrolled and running. Its log shows why it cannot reach the controller.
+        command: '@status ziti-router; @log-last ziti-router 50'
+        run-on: each router's host
+      - repair: Start the router if it is stopped.
+        command: '@start ziti-router'
+        run-on: each router's host
+      - confirm: Confirm that the routers are online.
+        command: ziti edge list edge-routers 'true limit none'
+        run-on: a host with the ziti CLI
+    confirm: [{command: ziti edge list edge-routers 'true limit none', expect: ONLINE is false in every row}]
+    alternatives: [{cause: The routers are connected only to other controllers, check: a list from another controller shows them as online}]
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    explains: [common-edge-routers-offline]
+    when: [{confidence: certain, steps: [{see: "fact:listed-routers-all-offline", as: f}]}]
+
+  - id: terminator-fails-validation
+    title: A router reports a terminator as invalid
+    headline: "Router {f.router} reports a terminator as invalid"
+    kind: fault
+    severity: warning
+    summary: "The controller lists terminator {f.terminator}, but router {f.router} cannot use it."
+    cause: A dial that selects an invalid terminator fails or is retried on another one.
+    remedy:
+      - repair: Delete the terminators that are still invalid.
+        command: ziti fabric validate terminators --fix-invalid
+        for: any
+        warning: A service that loses its last terminator cannot be dialed until its host binds again.
+        risky: true
+        run-on: a host with the ziti CLI
+      - confirm: Confirm that each service still has a terminator. Restart the hosting application of one that has none.
+        command: ziti edge list terminators 'true limit none'
+        run-on: a host with the ziti CLI
+    confirm: [{command: ziti fabric validate terminators, expect: the same terminator is invalid}]
+    alternatives: [{cause: The host was disconnecting during the validation, check: a second validation does not list the terminator}]
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    when: [{confidence: certain, steps: [{see: "fact:terminator-fails-validation", as: f}]}]

@@ -1,5 +1,5 @@
 # Notes on files that a check could not use. A note is the title, followed by the first step. It is shown after the name
-# of the file, and is not redacted, so it has no placeholders. See docs/evidence.md.
+# of the file, and the names in the rows that it is about follow the title. See docs/evidence.md.
 version: 1
 
 recipes:
@@ -44,7 +44,7 @@ recipes:
       - do: "Replace the variable with its value in a copy of the file."
 
   - id: skipped-member-list-origin-unknown
-    title: A voter is not connected, which is a fault if this list is the leader's
+    title: If this list is the leader's, the cluster has a disconnected voter
     steps:
       - do: "Save the leader's list with the leader's ID in the file name, as in <ID>-members.txt."
 
@@ -84,7 +84,7 @@ recipes:
       - do: "Add the output of `ziti edge list edge-routers -j 'limit none'`."
 
   - id: skipped-terminator-list-missing
-    title: A router is offline, but the services that depend on it were not checked
+    title: Services were not checked for terminators on the offline routers
     steps:
       - do: "Add the output of `ziti edge list terminators -j 'limit none'`."
 
@@ -117,3 +117,28 @@ recipes:
     title: Posture checks marked as failing were ignored, because an HA or 2.x controller marks compliant devices that way too
     steps:
       - do: "If dials fail, add the edge router's log, which shows a denial."
+
+  - id: skipped-output-lacks-command
+    title: Decides no cause, because it does not show whose rows it has or that it has them all
+    steps:
+      - do: "Run the command for the failing service without a pipe, and save it with the command line and the next prompt."
+
+  - id: skipped-output-of-other-tool
+    title: Has output of another tool, such as nc or openssl, that was not read
+    steps:
+      - do: "Compare that output with the step that asked for it."
+
+  - id: skipped-identity-may-be-unused
+    title: Some identities have no online router for a service, which matters only if they use it
+    steps:
+      - do: "Run the policy advisor for one identity to get the steps for it."
+
+  - id: skipped-terminator-not-validated
+    title: The terminators of some routers could not be validated
+    steps:
+      - do: "Check that those routers are online, and validate again."
+
+  - id: skipped-nothing-to-check
+    title: Not enough for any check
+    steps:
+      - do: "Add the logs, or the complete output with its command line and the next prompt."

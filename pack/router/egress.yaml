@@ -245,6 +245,7 @@ signatures:
       destination: destination
       serviceId: serviceId
       error: error
+      rejected-port: {field: text, regex: 'port (\d+) is not in'}
       requested: {field: text, regex: "((?:address|port|protocol) \\S+) is not in allowed"}
       setting:
         - {field: text, regex: not in allowed addresses, text: allowedAddresses}

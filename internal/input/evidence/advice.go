@@ -23,6 +23,7 @@ type Advice struct {
 	Dial            bool   `json:"dial"`
 	Bind            bool   `json:"bind"`
 	Alone           bool   `json:"alone,omitempty"` // it was the command's only row, so the user asked about it
+	Asked           bool   `json:"asked,omitempty"` // the command line names the identity
 }
 
 // These methods alone say what a pair's row means. Both the checks and State ask them.
@@ -80,7 +81,7 @@ func readAdvice(lines [][]byte, visit func(Advice)) (n int) {
 			return 0
 		case line == "" || isRule(line) || pagerPrompt().MatchString(line):
 			inDetail = false
-		case strings.HasPrefix(line, "- ") || inDetail && !strings.ContainsAny(line, ":$"):
+		case strings.HasPrefix(line, "- ") || inDetail && !strings.ContainsAny(line, ":$^"):
 			inDetail = true
 		default:
 			return n
@@ -125,7 +126,7 @@ func (s *Set) addAdvice(p part) error {
 	// The advisor lists the services of one identity after another, or the reverse, and does not mark its end.
 	showsGroups := c.entity == adviceEntity && c.scope == scopeAll && !c.piped && (c.service == "" || c.identity == "")
 	group := func(row Advice) listing {
-		l := listing{Of: adviceEntity, Scope: scopeAll, Complete: true}
+		l := listing{Of: adviceEntity}
 		if c.byIdentity {
 			l.Identity = row.Identity
 		} else {
@@ -136,6 +137,7 @@ func (s *Set) addAdvice(p part) error {
 	for i, row := range rows {
 		row.Alone = len(rows) == 1 && row.Identity != defaultAdmin &&
 			(c.entity != adviceEntity || c.service+c.identity != "")
+		row.Asked = c.entity == adviceEntity && c.identity != ""
 		s.mergeAdvice(row)
 		l := group(row)
 		endsGroup := c.finished
@@ -144,11 +146,11 @@ func (s *Set) addAdvice(p part) error {
 			endsGroup = next.Identity != l.Identity || next.Service != l.Service
 		}
 		if l.Position = row.Position; showsGroups && endsGroup {
-			s.listings.add(fmt.Sprintf("%s %q %q", l.Of, l.Service, l.Identity), l)
-		} else if c.entity == adviceEntity && c.identity != "" {
-			l = listing{Position: row.Position, Of: adviceEntity, Scope: scopeFiltered, Identity: row.Identity}
-			s.listings.add(fmt.Sprintf("%s of %q", l.Of, l.Identity), l)
+			s.addComplete(p, l)
 		}
+	}
+	if showsGroups && c.finished && c.service+c.identity == "" && len(rows) > 0 {
+		s.addComplete(p, listing{Position: p.Position, Of: adviceEntity})
 	}
 	return nil
 }
@@ -173,9 +175,12 @@ func (a *Advice) cite() Citation {
 	yesNo := map[bool]string{true: "Y", false: "N"}
 	text := fmt.Sprintf("%s (%d) -> %s (%d) Common Routers: (%d/%d) Dial: %s Bind: %s", a.Identity, a.IdentityRouters,
 		a.Service, a.ServiceRouters, a.OnlineRouters, a.CommonRouters, yesNo[a.Dial], yesNo[a.Bind])
-	if a.Service == "" {
+	switch {
+	case a.isOkay():
+		text = "OKAY : " + text
+	case a.Service == "":
 		text = a.Identity + " - Identity does not have access to any services"
-	} else if a.Identity == "" {
+	case a.Identity == "":
 		text = a.Service + " - Service is not accessible by any identities"
 	}
 	return Citation{Position: a.Position, Kind: KindAdvice, Text: text}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
@@ -34,6 +35,8 @@ const (
 	MixedVersions        Check = "member-list-has-mixed-versions"
 	VoterDisconnected    Check = "voter-not-connected"
 	OfflineRouters       Check = "terminators-on-offline-routers"
+	AllRoutersOffline    Check = "listed-routers-all-offline"
+	InvalidTerminator    Check = "terminator-fails-validation"
 	NoAccess             Check = "policies-grant-no-access"
 	NoCommonRouter       Check = "policies-assign-no-common-router"
 	CommonRoutersOffline Check = "common-edge-routers-offline"
@@ -54,7 +57,8 @@ var CheckNames = []string{
 	string(SelfBootstrap), string(SeparateClusters), string(SectionIgnored), string(SettingMissing), string(APIAddress),
 	string(DuplicateID), string(Expired), string(NotYetValid), string(SPIFFEID), string(Untrusted),
 	string(HostNotInSANs), string(Fingerprint), string(NoLeader), string(MixedVersions), string(VoterDisconnected),
-	string(OfflineRouters), string(NoAccess), string(NoCommonRouter), string(CommonRoutersOffline),
+	string(OfflineRouters), string(AllRoutersOffline), string(InvalidTerminator),
+	string(NoAccess), string(NoCommonRouter), string(CommonRoutersOffline),
 	string(TrustDomains),
 	string(IdentityDisabled), string(LoginPending), string(MFAPending), string(NotAuthenticated),
 	string(PostureFailing), string(NoRouterConnected), string(RouterDisconnected), string(RouteTaken),
@@ -100,6 +104,9 @@ type Report struct {
 	Nodes    []*Node
 	Skipped  []Skip
 	State    *State // what the output of the ziti CLI shows
+	Expiries []Expiry
+	// Subjects has the names in the rows that a skip is about, possibly repeated.
+	Subjects map[Skip][]string
 
 	// Time is when certificate dates were judged. TimeSource is "logs", "collection" or "clock".
 	Time       time.Time
@@ -151,6 +158,8 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkTrustDomains()
 	r.checkFingerprints()
 	r.checkOfflineTerminators()
+	r.checkAllRoutersOffline()
+	r.checkValidations()
 	r.checkAdvice()
 	r.checkClients()
 	r.skipIncompleteLists()
@@ -159,6 +168,16 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 		return slices.Index(CheckNames, string(a.Check)) - slices.Index(CheckNames, string(b.Check))
 	})
 	return r
+}
+
+// RanAnyCheck reports whether any check ran. Those on lists and clients have an outcome only if they fail.
+func (r *Report) RanAnyCheck() bool {
+	s := r.State
+	routersWork := s.whole(routerEntity) != nil && s.AnyRouterOnline().Truth == logic.Yes &&
+		(len(r.offlineRouters()) == 0 || len(s.ofService) > 0)
+	linksWork := s.whole(linkEntity) != nil && len(s.links) > 0
+	return routersWork || linksWork || s.whole(validationEntity) != nil || len(r.clients)+len(r.set.clients) > 0 ||
+		len(r.Outcomes) > 0
 }
 
 // Fact converts a failed outcome to a fact that diagnoses can match. The fact's only evidence is a synthetic line of

@@ -1,6 +1,10 @@
 package evidence
 
-import "cmp"
+import (
+	"cmp"
+
+	"zlog/internal/input/inventory"
+)
 
 // An adviceResult is the result of one check on a row of the policy advisor.
 type adviceResult struct {
@@ -12,8 +16,7 @@ type adviceResult struct {
 // checkAdvice reports the errors in the policy advisor's rows, once for each identity or service at fault.
 func (r *Report) checkAdvice() {
 	seen := map[adviceResult]bool{}
-	for i := range r.set.advice.Rows {
-		row := &r.set.advice.Rows[i]
+	for _, row := range r.rowsToCheck() {
 		for _, result := range r.checkRow(row) {
 			if seen[result] {
 				continue
@@ -29,6 +32,36 @@ func (r *Report) checkAdvice() {
 			r.add(o)
 		}
 	}
+}
+
+// rowsToCheck returns the advisor's rows, starting with the services that nobody can use. It only notes the error of an
+// identity that may be unused: nothing else names the identity, and the service works for others in the same role.
+func (r *Report) rowsToCheck() []*Advice {
+	dialed, hosted := map[string]bool{}, map[string]bool{}
+	for _, row := range r.set.advice.Rows {
+		dialed[row.Service] = dialed[row.Service] || row.isOkay() && row.Dial
+		hosted[row.Service] = hosted[row.Service] || row.isOkay() && row.Bind
+	}
+	var first, rest []*Advice
+	for i := range r.set.advice.Rows {
+		row := &r.set.advice.Rows[i]
+		worksForOthers := (!row.Dial || dialed[row.Service]) && (!row.Bind || hosted[row.Service])
+		switch {
+		case row.isPair() && !row.serviceHasRouter():
+			first = append(first, row)
+		case row.hasAccess() && !row.isOkay() && (worksForOthers || row.Identity == defaultAdmin) && !r.isNamed(row):
+			r.skip(row.Source, IdentityMayBeUnused, row.Identity)
+		default:
+			rest = append(rest, row)
+		}
+	}
+	return append(first, rest...)
+}
+
+// isNamed reports whether the user or a log names the identity of a row.
+func (r *Report) isNamed(row *Advice) bool {
+	inv := r.logs.Inventory
+	return row.Alone || row.Asked || inv != nil && inv.Find(inventory.Tunneler, row.Identity) != nil
 }
 
 // checkRow returns the results of the checks that a row decides.

@@ -57,7 +57,7 @@ func (r *Report) checkCertificates(n *Node) {
 				checked[leaf.Fingerprint] = true
 				o := n.newOutcome(Expired)
 				o.addValues("path", chain.absolutePath())
-				r.checkDates(o, chain)
+				r.checkDates(o, chain, n.renewalOf(id, chain))
 			}
 		}
 		r.checkSANs(n, id)
@@ -70,8 +70,19 @@ func (r *Report) checkCertificates(n *Node) {
 	}
 }
 
+func (n *Node) renewalOf(id *Identity, chain presentedChain) Renewal {
+	switch {
+	case slices.Contains(id.Alternates, chain.PEMSetting):
+	case n.Kind == diagnosis.Controller:
+		return renewController
+	case id == n.Identities[0]:
+		return renewRouter
+	}
+	return renewAtIssuer
+}
+
 // checkDates checks a leaf and the CA certificates that it needs. Other certificates in a bundle do not matter.
-func (r *Report) checkDates(o Outcome, chain presentedChain) {
+func (r *Report) checkDates(o Outcome, chain presentedChain, renewal Renewal) {
 	valid := func(c *Certificate) bool { return c.validAt(r.Time) }
 	leaf := chain.leaf()
 	needed := pathToAnchor(leaf, chain.Certificates, chain.ca, valid)
@@ -87,6 +98,7 @@ func (r *Report) checkDates(o Outcome, chain presentedChain) {
 			needed = append(needed, issuers[0])
 		}
 	}
+	r.noteExpiries(needed, renewal)
 	invalid := slices.IndexFunc(needed, func(c *Certificate) bool { return !valid(c) })
 	c := needed[max(invalid, 0)]
 	const layout = "2006-01-02 15:04 UTC"
@@ -127,13 +139,17 @@ func (r *Report) checkUnreferencedLeafDates() {
 	useOf := func(c *Certificate) use { return use{c.CommonName, len(c.Hosts) > 0} }
 	authorities := authoritiesByKey{}
 	belongsToNode := r.nodeCertificateTest()
-	current := map[use]*Certificate{}
+	current, inUse := map[use]*Certificate{}, map[use]bool{}
 	for _, file := range r.set.certificates {
 		leaf := leafOf(file.Certificates)
 		if leaf.CA {
 			authorities.add(file.Certificates)
-		} else if file.Used || leaf.validAt(r.Time) {
-			current[useOf(leaf)] = leaf
+			continue
+		}
+		known := current[useOf(leaf)]
+		lastsLonger := known == nil || !inUse[useOf(leaf)] && !leaf.NotAfter.Before(known.NotAfter)
+		if file.Used || leaf.validAt(r.Time) && lastsLonger {
+			current[useOf(leaf)], inUse[useOf(leaf)] = leaf, file.Used
 		}
 	}
 	for _, file := range r.set.certificates {
@@ -152,7 +168,12 @@ func (r *Report) checkUnreferencedLeafDates() {
 		o := Outcome{Check: Expired, Nodes: []string{r.subjectName(leaf)}}
 		o.Mentions = append([]string{leaf.CommonName}, leaf.Hosts...)
 		o.addValues("node", o.Nodes[0])
+		renewal := renewAtIssuer
+		if _, isRouter := r.set.routers.get(leaf.CommonName); isRouter {
+			renewal = renewRouter
+		}
 		if _, id := leaf.trustDomainAndID(); id != "" {
+			renewal = renewController
 			o.addValues("kind", string(diagnosis.Controller))
 		}
 		issuers := authorities.issuersOf(file.Certificates)
@@ -160,7 +181,7 @@ func (r *Report) checkUnreferencedLeafDates() {
 		if useOf(leaf).server {
 			chain.role = "server"
 		}
-		r.checkDates(o, chain)
+		r.checkDates(o, chain, renewal)
 	}
 }
 

@@ -27,7 +27,9 @@ func (r *Report) checkMemberLists() {
 		switch leader := list.leader(); {
 		case leader == nil || settled[Member{ID: leader.ID, Address: leader.Address}]:
 		case list.Owner == "":
-			r.skip(list.Source, ListOriginUnknown)
+			for _, m := range list.disconnectedVoters() {
+				r.skip(list.Source, ListOriginUnknown, r.memberName(m))
+			}
 		default:
 			r.skip(list.Source, ListFromFollower)
 		}

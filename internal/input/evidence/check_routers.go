@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
@@ -59,7 +60,7 @@ const maxNamedServices = 5
 func (r *Report) checkOfflineTerminators() {
 	stranded := map[string][]Terminator{} // one terminator of each service, by the IDs of the service's routers
 	for service, terminators := range r.State.terminators {
-		if r.State.allTerminatorsOf(service) == nil {
+		if r.State.ofService[service] == nil {
 			continue
 		}
 		var ids []string
@@ -81,6 +82,33 @@ func (r *Report) checkOfflineTerminators() {
 	}
 }
 
+func (r *Report) offlineRouters() (names []string) {
+	for _, router := range r.set.routers.Rows {
+		if !router.Online {
+			names = append(names, router.Name)
+		}
+	}
+	return names
+}
+
+// checkAllRoutersOffline reports a complete list without an online router, unless another check says more. A list that
+// may have a filter counts only without logs, when it is what the user asks about.
+func (r *Report) checkAllRoutersOffline() {
+	list := r.State.whole(routerEntity)
+	if list == nil || len(list.Names) == 0 || r.Failure(OfflineRouters) != nil || r.Failure(Fingerprint) != nil {
+		return
+	}
+	hasLogs := len(r.logs.Nodes) > 0 || !r.logs.End.IsZero()
+	if !list.isUnfiltered() && (hasLogs || r.State.AnyRouterOnline().Truth == logic.Yes) {
+		return
+	}
+	if a := r.State.anyOnline(list, list.Names); a.Truth == logic.No {
+		o := Outcome{Check: AllRoutersOffline, Nodes: list.Names, Mentions: list.Names, Cited: a.Cited}
+		o.fail("routers", textutil.AndAtMost(list.Names, maxCitedNames, "others"))
+		r.add(o)
+	}
+}
+
 // skipIncompleteLists records where a missing list or page kept the checks on routers from running. A list that could
 // not have changed their outcome is not missed.
 func (r *Report) skipIncompleteLists() {
@@ -90,10 +118,11 @@ func (r *Report) skipIncompleteLists() {
 	offline := slices.IndexFunc(s.routers.Rows, func(router Router) bool { return !router.Online })
 	switch {
 	case s.hasEmptyList && (routers == nil || terminators == nil): // it may be the missing one
+	case r.Failure(AllRoutersOffline) != nil:
 	case routers == nil && len(s.terminators.Rows) > 0:
 		r.skip(s.terminators.Rows[0].Source, RoutersMissing)
 	case terminators == nil && offline >= 0:
-		r.skip(s.routers.Rows[offline].Source, TerminatorsMissing)
+		r.skip(s.routers.Rows[offline].Source, TerminatorsMissing, r.offlineRouters()...)
 	case someTerminators != nil && (offline >= 0 || someRouters != nil || len(s.terminators.Rows) == 0):
 		r.skip(someTerminators.Source, ListIncomplete)
 	}
@@ -117,14 +146,14 @@ func (r *Report) skipWhatNeedsLogs() {
 	s := r.set
 	isDown := func(l Link) bool { return !r.State.links[[2]string{l.Dialer, l.Acceptor}].Up }
 	if i := slices.IndexFunc(s.links.Rows, isDown); i >= 0 {
-		r.skip(s.links.Rows[i].Source, LinkDown)
+		r.skip(s.links.Rows[i].Source, LinkDown, s.links.Rows[i].Dialer, s.links.Rows[i].Acceptor)
 	}
 	if len(r.logs.Nodes) > 0 {
 		return
 	}
 	for _, l := range s.listings.Rows {
 		if l.Of == terminatorEntity && l.Complete && len(l.Names) == 0 {
-			r.skip(l.Source, NoTerminators)
+			r.skip(l.Source, NoTerminators, l.Service)
 		}
 	}
 	if len(s.serviceConfigs) > 0 {
@@ -164,6 +193,8 @@ func (r *Report) offlineRoutersOutcome(routerIDs []string, terminators []Termina
 	if more := len(terminators) - len(services); more > 0 {
 		services = append(services, textutil.Count(more, "other service", "other services"))
 	}
+	mayHaveOthers := func(t Terminator) bool { return r.State.allTerminatorsOf(t.ServiceName) == nil }
+	o.addValues("unfiltered", strconv.FormatBool(!slices.ContainsFunc(terminators, mayHaveOthers)))
 	o.fail("node", o.Nodes[0], "routers", textutil.And(o.Nodes), "router-count", strconv.Itoa(len(o.Nodes)),
 		"services", textutil.And(services))
 	return o

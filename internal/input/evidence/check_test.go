@@ -230,6 +230,8 @@ func allCases() []checkCase {
 func adviceCases() []checkCase {
 	advice := func(name string) files { return files{"advice.txt": cli(name)} }
 	return []checkCase{
+		{"invalid terminator", advice("validate-terminators.txt"), evidence.InvalidTerminator, "Zx4Cv8Bn2M"},
+		{"all routers offline", files{"r.json": entityList(1, edgeRouter("pier", false))}, evidence.AllRoutersOffline, "pier"},
 		{"healthy policies", advice("advisor.txt"), "", ""},
 		{"no access", advice("advisor-no-access.txt"), evidence.NoAccess, laptop},
 		{"identity without a router", advice("advisor-identity-no-router.txt"), evidence.NoCommonRouter, laptop},

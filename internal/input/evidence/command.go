@@ -15,6 +15,8 @@ const (
 	linkEntity       entity = "links"
 	configEntity     entity = "configs"
 	adviceEntity     entity = "advice"
+	validationEntity entity = "validated terminators"
+	memberEntity     entity = "members"
 )
 
 // entities maps the CLI's words to entities.
@@ -38,6 +40,7 @@ type command struct {
 	scope             scope
 	service, identity string // whose entities it lists: names or IDs
 	config            string // the config that it shows
+	line, controller  string // for a member list: the line with its prompt, and the controller that it selects
 	byIdentity        bool   // the policy advisor groups its rows by identity, rather than by service
 	piped             bool   // another program may have dropped lines
 	finished          bool   // a prompt follows its output
@@ -46,7 +49,11 @@ type command struct {
 var (
 	// ops@ctrl1:~$ ziti edge list terminators 'service.name="wiki"'
 	zitiCommand = textutil.LazyRegexp(
-		`(?:^|[\s/\\])ziti(?:\.exe)? +(?:(?:edge|fabric) +)?((?:list|ls|show|policy-advisor) [^;&\r\n]*)`)
+		`(?:^|[\s/\\])ziti(?:\.exe)? +(?:(?:edge|fabric) +)?((?:list|ls|show|validate|policy-advisor) [^;&\r\n]*)`)
+	// $ ziti agent cluster list --app-id ctrl2
+	memberCommand = textutil.LazyRegexp(`ziti +agent +cluster +list(?:.* (?:--app-id|-i)[ =]+([\w.-]+))?`)
+	// $ sudo nc -vz ctrl1 6262
+	toolCommand   = textutil.LazyRegexp(`\s(?:nc|ncat|openssl|curl|dig|getent|nslookup|ping|ss|systemctl) `)
 	shellWord     = textutil.LazyRegexp(`(?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s'"|>])+|\S`)
 	pagingClause  = textutil.LazyRegexp(`(?i)\b(?:limit +\w+|skip +\d+|sort by [\w.]+(?: asc| desc)?)`)
 	serviceFilter = textutil.LazyRegexp(
@@ -57,6 +64,9 @@ var (
 func parseCommands(line []byte) (all []command) {
 	for _, found := range zitiCommand().FindAllSubmatch(line, -1) {
 		all = append(all, parseCommand(string(found[1])))
+	}
+	if found := memberCommand().FindSubmatch(line); found != nil && len(all) == 0 {
+		return []command{{entity: memberEntity, line: strings.TrimSpace(string(line)), controller: string(found[1])}}
 	}
 	return all
 }
@@ -72,7 +82,7 @@ func parseCommand(text string) command {
 			c.piped = true
 		case "'", `"`, `\`: // the line goes on
 			c.scope = scopeUnstated
-		case "-j", "--output-json", "-q", "--quiet":
+		case "-j", "--output-json", "-q", "--quiet", "--include-valid", "--fix-invalid":
 		case "-i", "--cli-identity", "--timeout":
 			i++
 		default:
@@ -100,6 +110,10 @@ func (c *command) readArguments(args []string) {
 			c.service, c.identity = c.identity, c.service
 		}
 		return
+	case verb == "validate":
+		if noun == "terminators" {
+			c.entity = validationEntity
+		}
 	case verb == "show":
 		if noun == "config" {
 			c.entity, c.config = configEntity, args[2]

@@ -59,7 +59,9 @@ func containsAny(data []byte, texts []string) bool {
 }
 
 // sessionMarkers are texts of which a log with output of the ziti CLI has at least one.
-var sessionMarkers = []string{"results: ", "╭─", "Common Routers", "Adjust service", `"totalCount"`, "show config"}
+var sessionMarkers = []string{
+	"results: ", "╭─", "Common Routers", "Adjust service", `"totalCount"`, "show config", validationStart, ", fixed: ",
+}
 
 // CutFromLog returns a UTF-8 log with blank lines in place of the output of the ziti CLI, and the kind of that output.
 // The kind is "" if there is none.
@@ -91,6 +93,9 @@ func CutFromLog(name string, log []byte) (rest []byte, kind Kind) {
 
 // isLeftInLog reports whether a part stays in the log around it. Malformed JSON has no end, and could hide the rest.
 func isLeftInLog(p part) bool {
+	if p.kind == KindMembers && !jsonStart().Match(p.text) { // only a single table has its command
+		return p.command.entity != memberEntity
+	}
 	return !p.kind.spec().inLogs || p.kind.spec().isJSON != nil && !json.Valid(p.text)
 }
 

@@ -36,6 +36,8 @@ type Set struct {
 	advice         entityList[Advice]
 	serviceConfigs []ServiceConfig
 	listings       entityList[listing]
+	validations    entityList[Validation]
+	latest         map[listingKey]Position // see noteComplete
 	collections    []*Collection
 	hasEmptyList   bool
 	skipped        []Skip
@@ -71,6 +73,9 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 	if found.hasOtherOutput {
 		s.skipped = append(s.skipped, Skip{name, OutputUnused})
 	}
+	if found.hasToolOutput {
+		s.skipped = append(s.skipped, Skip{name, ToolOutputUnread})
+	}
 	return s.addParts(name, found.parts)
 }
 
@@ -93,6 +98,9 @@ func (s *Set) countFile(name string) error {
 }
 
 func (s *Set) addParts(name string, parts []part) error {
+	if len(parts) > 1 {
+		defer s.dropOutdated()
+	}
 	for _, p := range parts {
 		var err error
 		switch spec := p.kind.spec(); {

@@ -287,7 +287,8 @@ func edgeRouter(name string, online bool) string {
 }
 
 func enrolled(fields string) files {
-	return files{"routers.json": entityList(1, `{"id": "Rk4pW9", "name": "gate", "isOnline": false, `+fields+`}`)}
+	return files{"routers.json": entityList(2, `{"id": "Rk4pW9", "name": "gate", "isOnline": false, `+fields+`}`,
+		edgeRouter("quay", true))}
 }
 
 func logLine(level, message, fields string) string {

@@ -14,7 +14,7 @@ type RowHider struct{ inTable, inAdvice bool }
 
 // Hides reports whether the next line of the log is such a row. isRecord reports whether a line is a log record.
 func (h *RowHider) Hides(line []byte, isRecord func([]byte) bool) bool {
-	return h.followOutput(line, isRecord) || isStrayOutput(line, isRecord)
+	return h.followOutput(line, isRecord) || isStrayOutput(line, isRecord) || isValidationRow(line)
 }
 
 // followOutput reports whether a line is below the header of a table, or among the policy advisor's rows.

@@ -30,6 +30,8 @@ const (
 	KindLinkTable       Kind = "link-table"
 	KindOtherTable      Kind = "other-table"
 	KindAdvice          Kind = "policy-advice"
+	KindValidation      Kind = "terminator-validation"
+	KindWrappedMembers  Kind = "wrapped-member-list" // its names may be split, so it cannot be redacted
 
 	KindIdentityDump  Kind = "identity-dump"
 	KindTunnelStatus  Kind = "tunnel-status"
@@ -123,6 +125,9 @@ func init() {
 		table(KindTerminatorTable, (*Set).addTerminatorTable, "ID", "SERVICE", "ROUTER", "BINDING"),
 		table(KindRouterTable, (*Set).addRouterTable, "ID", "NAME", "ONLINE"),
 		table(KindLinkTable, (*Set).addLinkTable, "ID", "DIALER", "ACCEPTOR"),
+		table(KindWrappedMembers, (*Set).addMembers, "ID", "ADDRESS", "VOTER"),
+		{kind: KindValidation, markers: []string{validationStart, ", fixed: "}, inLogs: true,
+			parse: (*Set).addValidations, maxBytes: large, notCopied: cliNotCopied, showsHealth: true},
 		{kind: KindOtherTable, columns: []string{"ID"}, markers: tableMarkers, inLogs: true, unused: OutputUnused,
 			notCopied: notRedactable},
 		{kind: KindAdvice, markers: []string{"Dial: ", "Adjust service", adviceGuideStart}, inLogs: true,
@@ -186,8 +191,8 @@ func kindOfJSON(head []byte) Kind {
 
 // kindOfTable returns the kind of a table with the given header, or "".
 func kindOfTable(header []string) Kind {
-	if slices.Contains(header, "VOTER") || strings.Join(header, "") != strings.ToUpper(strings.Join(header, "")) {
-		return "" // member tables have labels, and a parser of their own
+	if strings.Join(header, "") != strings.ToUpper(strings.Join(header, "")) {
+		return ""
 	}
 	for _, spec := range kinds {
 		if n := len(spec.columns); n > 0 && len(header) >= max(n, 2) && slices.Equal(header[:n], spec.columns) {

@@ -30,8 +30,11 @@ func (s *Set) addPage(p part, of entity, rows map[string]string, total int) {
 	if c.entity != of {
 		c = command{}
 	}
+	if c.piped && !containsAny(p.text, []string{`"totalCount"`, "results: "}) { // jq may have dropped rows
+		total = unknownTotal
+	}
 	key := fmt.Sprintf("%s %s %q %q %d", of, c.scope, c.service, c.identity, total)
-	if total == unknownTotal || c.scope != scopeAll && len(rows) >= total { // the next may have another filter
+	if total == unknownTotal || len(rows) >= total { // the next is another list
 		key += fmt.Sprint(p.Position)
 	}
 	s.listings.add(key, listing{Position: p.Position, Of: of, Scope: c.scope, Service: c.service, Identity: c.identity,
@@ -46,7 +49,19 @@ func (s *Set) addPage(p part, of entity, rows map[string]string, total int) {
 	}
 	slices.Sort(l.Names[before:])
 	l.Complete = total != unknownTotal && len(l.ids) >= total
+	if l.Complete && l.isUnfiltered() && l.Source == p.Source {
+		s.noteComplete(l, l.Position)
+	}
 }
+
+// addComplete records that p has all rows of a listing that has no pages.
+func (s *Set) addComplete(p part, l listing) {
+	l.Scope, l.Complete = scopeAll, true
+	s.listings.add(fmt.Sprint(l.key(), l.Position), l)
+	s.noteComplete(&l, p.Position)
+}
+
+func (l *listing) key() listingKey { return listingKey{l.Of, l.Service, l.Identity} }
 
 // isOfNetwork reports whether a listing is not known to be limited to a service, an identity or a filter.
 func (l *listing) isOfNetwork() bool {
@@ -81,7 +96,7 @@ const maxCitedNames = 5
 
 func (l *listing) cite() Citation {
 	kind := map[entity]Kind{terminatorEntity: KindTerminators, routerEntity: KindRouters, linkEntity: KindLinks,
-		configEntity: KindServiceConfigs, adviceEntity: KindAdvice}[l.Of]
+		configEntity: KindServiceConfigs, adviceEntity: KindAdvice, validationEntity: KindValidation}[l.Of]
 	text := "the complete list of " + string(l.Of)
 	if l.Of == adviceEntity {
 		text = "the complete output of the policy advisor"

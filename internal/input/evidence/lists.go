@@ -67,6 +67,26 @@ func (l *entityList[T]) add(id string, row T) {
 	}
 }
 
+// deleteFunc removes the rows for which drop returns true.
+func (l *entityList[T]) deleteFunc(drop func(T) bool) {
+	ids := make(map[int]string, len(l.index))
+	for id, i := range l.index {
+		ids[i] = id
+	}
+	clear(l.index)
+	kept := l.Rows[:0]
+	for i, row := range l.Rows {
+		if drop(row) {
+			continue
+		}
+		if id, ok := ids[i]; ok {
+			l.index[id] = len(kept)
+		}
+		kept = append(kept, row)
+	}
+	l.Rows = kept
+}
+
 func (s *Set) addTerminators(p part) error {
 	var rows []Terminator
 	total, err := eachRow(p.text, []string{"id", "serviceId", "routerId"}, func(row gjson.Result, line int) {
@@ -112,6 +132,8 @@ func (s *Set) addTerminatorPage(p part, rows []Terminator, total int) {
 func (s *Set) mergeTerminator(t Terminator) {
 	if known, ok := s.terminators.get(t.ID); ok && known.ServiceID == "" {
 		*known = t
+	} else if ok && known.Source == t.Source {
+		known.Position = t.Position
 	}
 	s.terminators.add(t.ID, t)
 }
@@ -166,6 +188,9 @@ func (s *Set) mergeRouter(r Router) {
 		s.routers.add(r.ID, r)
 		return
 	}
+	if known.Source == r.Source { // the later row counts
+		known.Position, known.Online = r.Position, r.Online
+	}
 	if r.Fingerprints != nil && (r.Online || known.Fingerprints == nil) { // a table has none
 		known.Position, known.Fingerprints = r.Position, r.Fingerprints
 	} else if r.Online && !known.Online {
@@ -213,7 +238,7 @@ func (s *Set) addLinkPage(p part, rows []Link, total int) {
 }
 
 func (s *Set) mergeLink(l Link) {
-	if known, ok := s.links.get(l.ID); ok && l.Up {
+	if known, ok := s.links.get(l.ID); ok && (l.Up || known.Source == l.Source) {
 		*known = l
 	}
 	s.links.add(l.ID, l)

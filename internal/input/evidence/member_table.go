@@ -129,6 +129,20 @@ func parseMemberTables(p part) ([]*MemberList, error) {
 	return lists, nil
 }
 
+// parseWrappedMembers parses a member table that a terminal wrapped.
+func parseWrappedMembers(p part) ([]*MemberList, error) {
+	t := parseTable(p.text)
+	if t.hasBadRow || !bytes.Contains(p.text, []byte("╰")) || !slices.Contains(t.header, "CONNECTED") {
+		return nil, &lineError{t.lines, "truncated member list: rows or columns are missing; save the output again"}
+	}
+	list := &MemberList{Position: p.Position}
+	for _, row := range t.rows {
+		list.Members = append(list.Members,
+			newMember(p.at(row.line).Line, func(field string) string { return t.cell(row, strings.ToUpper(field)) }))
+	}
+	return []*MemberList{list}, nil
+}
+
 func splitCells(row, separator string) []string {
 	cells := strings.Split(row, separator)
 	for i := range cells {

@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,10 +13,11 @@ type MemberList struct {
 	Position
 	Members []Member `json:"members"`
 	// Owner is the ID of the controller that produced the list, or "" if that is unknown. The output does not
-	// include it, so it is inferred from the file name.
+	// include it, so it is inferred from the command line or the file name.
 	Owner string `json:"owner,omitempty"`
 
 	label      string // the text before each row, such as the host name that pdsh adds
+	command    string // the line that ran it, if the file has that
 	summarized bool
 }
 
@@ -34,8 +36,13 @@ func (s *Set) addMembers(p part) error {
 	parse := parseMemberTables
 	if jsonStart().Match(p.text) {
 		parse = parseMemberJSON
+	} else if p.kind == KindWrappedMembers {
+		parse = parseWrappedMembers
 	}
 	lists, err := parse(p)
+	for _, l := range lists {
+		l.command, l.label = p.command.line, cmp.Or(l.label, p.command.controller)
+	}
 	s.memberLists = append(s.memberLists, lists...)
 	return err
 }

@@ -1,6 +1,10 @@
 package evidence
 
-import "slices"
+import (
+	"slices"
+
+	"zlog/internal/base/logic"
+)
 
 // Failure returns the first failed outcome of a check, or nil.
 func (r *Report) Failure(check Check) *Outcome {
@@ -33,6 +37,16 @@ func (r *Report) citeRecovery(check Check, name string, nodes []string) *Citatio
 	switch check {
 	case OfflineRouters:
 		return r.citeRouterRecovery(name)
+	case AllRoutersOffline:
+		if a := r.State.AnyRouterOnline(); a.Truth == logic.Yes {
+			return &a.Cited[0]
+		}
+	case InvalidTerminator:
+		isOpen := func(v Validation) bool { return v.State != "Valid" && !v.Fixed }
+		l := r.State.whole(validationEntity)
+		if l != nil && l.isUnfiltered() && !slices.ContainsFunc(r.set.validations.Rows, isOpen) {
+			return new(l.cite())
+		}
 	case SeparateClusters, NoLeader, MixedVersions, VoterDisconnected:
 		return r.citeMemberRecovery(check, name, nodes)
 	}

@@ -9,9 +9,10 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// The types of service config that zlog reads: tunnel/entities/host.v1.json and intercept.v1.json.
+// The types of service config that zlog reads: tunnel/entities/host.v1.json, host.v2.json and intercept.v1.json.
 const (
 	hostV1      = "host.v1"
+	hostV2      = "host.v2" // a list of host.v1, each of which becomes a ServiceConfig
 	interceptV1 = "intercept.v1"
 )
 
@@ -44,31 +45,15 @@ func (r PortRange) String() string {
 	return fmt.Sprintf("%d-%d", r.Low, r.High)
 }
 
-// withoutPorts returns the parts of some ranges that no allowed range includes, in order.
-func withoutPorts(ranges, allowed []PortRange) (rest []PortRange) {
-	byLow := func(a, b PortRange) int { return a.Low - b.Low }
-	allowed = slices.SortedFunc(slices.Values(allowed), byLow)
-	next := 0 // the lowest port that has not been examined
-	for _, r := range slices.SortedFunc(slices.Values(ranges), byLow) {
-		for next = max(next, r.Low); next <= r.High; {
-			switch {
-			case len(allowed) > 0 && allowed[0].Low <= next:
-				next, allowed = max(next, allowed[0].High+1), allowed[1:]
-			case len(allowed) > 0 && allowed[0].Low <= r.High:
-				rest, next = append(rest, PortRange{next, allowed[0].Low - 1}), allowed[0].Low
-			default:
-				rest, next = append(rest, PortRange{next, r.High}), r.High+1
-			}
-		}
-	}
-	return rest
+func (c *ServiceConfig) hasPort(port int) bool {
+	return slices.ContainsFunc(c.Ports, func(r PortRange) bool { return r.Low <= port && port <= r.High })
 }
 
-// serviceConfigKeys are the top-level keys of both types.
+// serviceConfigKeys are the top-level keys of all types.
 var serviceConfigKeys = []string{
 	"address", "allowedAddresses", "allowedPortRanges", "allowedProtocols", "allowedSourceAddresses", "forwardAddress",
 	"forwardAddressTranslations", "forwardPort", "forwardProtocol", "httpChecks", "listenOptions", "port", "portChecks",
-	"protocol", "proxy", "addresses", "dialOptions", "portRanges", "protocols", "sourceIp",
+	"protocol", "proxy", "addresses", "dialOptions", "portRanges", "protocols", "sourceIp", "terminators",
 }
 
 // isServiceConfig accepts "ziti edge list [service] configs -j" and "ziti edge show config", with or without -j.
@@ -87,6 +72,8 @@ func typeOfConfig(data gjson.Result) string {
 		return interceptV1
 	case has("address", "forwardAddress") && has("port", "forwardPort") && has("protocol", "forwardProtocol"):
 		return hostV1
+	case has("terminators.0.protocol", "terminators.0.forwardProtocol"):
+		return hostV2
 	}
 	return ""
 }
@@ -125,9 +112,23 @@ func (s *Set) addServiceConfigs(p part) error {
 
 // addServiceConfig adds a config, and reports whether its type is one that zlog reads.
 func (s *Set) addServiceConfig(p part, line int, configType, name string, data gjson.Result) bool {
+	switch configType {
+	case hostV1, interceptV1:
+		s.addDestination(p, line, configType, name, data)
+	case hostV2:
+		for _, terminator := range data.Get("terminators").Array() {
+			s.addDestination(p, line, configType, name, terminator)
+		}
+	default:
+		return false
+	}
+	return true
+}
+
+func (s *Set) addDestination(p part, line int, configType, name string, data gjson.Result) {
 	c := ServiceConfig{Position: p.at(line), Type: configType, Name: name, Service: p.command.service}
 	addresses, ports, protocols := "addresses", "portRanges", "protocols"
-	if configType == hostV1 {
+	if configType != interceptV1 {
 		c.ForwardsAddress, c.ForwardsPort = data.Get("forwardAddress").Bool(), data.Get("forwardPort").Bool()
 		addresses, ports, protocols = "address", "port", "protocol"
 		if c.ForwardsAddress {
@@ -139,8 +140,6 @@ func (s *Set) addServiceConfig(p part, line int, configType, name string, data g
 		if data.Get("forwardProtocol").Bool() {
 			protocols = "allowedProtocols"
 		}
-	} else if configType != interceptV1 {
-		return false
 	}
 	for _, address := range data.Get(addresses).Array() {
 		c.Addresses = append(c.Addresses, strings.Clone(address.Str))
@@ -155,7 +154,6 @@ func (s *Set) addServiceConfig(p part, line int, configType, name string, data g
 		}
 	}
 	s.serviceConfigs = append(s.serviceConfigs, c)
-	return true
 }
 
 func (c *ServiceConfig) cite() Citation {

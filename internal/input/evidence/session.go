@@ -9,7 +9,8 @@ import (
 // between them goes to addOutput.
 func (s *splitter) addSession(p part) {
 	var lines [][]byte
-	if containsAny(p.text, slices.Concat(tableMarkers, KindAdvice.spec().markers, []string{"ziti "})) {
+	if containsAny(p.text, slices.Concat(tableMarkers, KindAdvice.spec().markers, KindValidation.spec().markers,
+		[]string{"ziti "})) {
 		lines = slices.Collect(bytes.Lines(p.text))
 	}
 	rest := p // not added yet
@@ -18,6 +19,9 @@ func (s *splitter) addSession(p part) {
 		kind, n := findTable(lines[i:])
 		if n == 0 {
 			kind, n = KindAdvice, findAdvice(lines[i:])
+		}
+		if n == 0 {
+			kind, n = KindValidation, readValidations(lines[i:]).lines
 		}
 		isCommand := n == 0 && isCommandLine(lines[i])
 		if n == 0 && !isCommand {
@@ -55,10 +59,11 @@ func isCommandLine(line []byte) bool {
 // startCommand notes a line that ends the output of one command, and may run others.
 func (s *splitter) startCommand(line []byte, number int) {
 	isPrompt := !bytes.ContainsAny(line[:1], "`-.") && !bytes.HasPrefix(line, []byte("~~~"))
-	if n := len(s.parts); n > 0 && isPrompt && s.parts[n-1].kind == KindAdvice && s.parts[n-1].lastLine() == number-1 {
+	if n := len(s.parts); n > 0 && isPrompt && s.parts[n-1].command.entity != "" &&
+		s.parts[n-1].lastLine() == number-1 {
 		s.parts[n-1].command.finished = true
 	}
-	s.pending = parseCommands(line)
+	s.pending, s.inTool = parseCommands(line), toolCommand().Match(line)
 }
 
 // addPrinted adds the output of the next pending command.
@@ -72,5 +77,5 @@ func (s *splitter) addPrinted(p part) {
 // IsCLIOutput reports whether a line shows that a log has a list or the policy advisor's rows in it.
 func IsCLIOutput(line []byte) bool {
 	return bytes.HasPrefix(line, []byte("results: ")) && resultsLine().Match(line) ||
-		bytes.Contains(line, []byte(") Common Routers: ("))
+		bytes.Contains(line, []byte(") Common Routers: (")) || isValidationRow(line)
 }

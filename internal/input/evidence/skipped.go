@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"maps"
 	"slices"
 
 	"zlog/internal/data/diagnosis"
@@ -31,6 +32,11 @@ const (
 	NoIdentities        Reason = "skipped-status-without-identities"
 	SessionUnknown      Reason = "skipped-status-lacks-session"
 	PostureUnknown      Reason = "skipped-posture-flags"
+	CommandMissing      Reason = "skipped-output-lacks-command"
+	ToolOutputUnread    Reason = "skipped-output-of-other-tool"
+	IdentityMayBeUnused Reason = "skipped-identity-may-be-unused"
+	NotValidated        Reason = "skipped-terminator-not-validated"
+	NothingChecked      Reason = "skipped-nothing-to-check"
 )
 
 // MayHideProblem reports whether a file that was provided could show a problem that the checks did not find. The other
@@ -38,7 +44,7 @@ const (
 func MayHideProblem(r Reason) bool {
 	return slices.Contains([]Reason{
 		NotRecognized, LeftOut, UnknownForm, InsideLog, ListOriginUnknown, ListIncomplete, NoIdentities, SessionUnknown,
-		NoTerminators, LinkDown,
+		NoTerminators, LinkDown, NotValidated, NothingChecked,
 	}, r)
 }
 
@@ -48,6 +54,31 @@ type Skip struct {
 	Reason Reason
 }
 
-func (r *Report) skip(source string, reason Reason) {
-	r.Skipped = append(r.Skipped, Skip{source, reason})
+func (r *Report) skip(source string, reason Reason, subjects ...string) {
+	skip := Skip{source, reason}
+	r.Skipped = append(r.Skipped, skip)
+	if r.Subjects == nil {
+		r.Subjects = map[Skip][]string{}
+	}
+	r.Subjects[skip] = append(r.Subjects[skip], subjects...)
+}
+
+// SkipUnproven notes the output that does not show whose rows it has, or that it has them all. That matters only if a
+// cause stays open.
+func (r *Report) SkipUnproven() {
+	sources := map[string]bool{}
+	for _, l := range r.set.listings.Rows {
+		sources[l.Source] = sources[l.Source] || l.Scope == scopeUnstated
+	}
+	for _, c := range r.set.serviceConfigs {
+		sources[c.Source] = sources[c.Source] || c.Service == ""
+	}
+	for _, row := range r.set.advice.Rows {
+		sources[row.Source] = sources[row.Source] || !row.Asked && !r.State.HasAllAdvice(row.Service)
+	}
+	for _, source := range slices.Sorted(maps.Keys(sources)) {
+		if sources[source] {
+			r.skip(source, CommandMissing)
+		}
+	}
 }

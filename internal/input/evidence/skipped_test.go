@@ -63,7 +63,8 @@ func TestSkipped_FileIsNamedWithTheRemedy(t *testing.T) {
 				}
 			}
 			recipe := outcome.Rules.Recipe(string(test.want))
-			want := test.file + ": " + recipe.Title + ". " + recipe.Steps.Get()[0].Do
+			named := map[evidence.Reason]string{evidence.ListOriginUnknown: " (north)", evidence.TerminatorsMissing: " (pier)"}
+			want := test.file + ": " + recipe.Title + named[test.want] + ". " + recipe.Steps.Get()[0].Do
 			if got := summary.ForResult(result).Limitations; !slices.Contains(got, want) {
 				t.Errorf("notes = %q, want %q", got, want)
 			}

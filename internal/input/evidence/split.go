@@ -42,6 +42,8 @@ type splitter struct {
 
 	pending        []command // the ziti commands whose output comes next
 	hasOtherOutput bool      // one of them printed something that is not evidence
+	inTool         bool      // the last command is a tool such as nc
+	hasToolOutput  bool      // such a tool printed something that is not evidence
 }
 
 func split(name string, data []byte) *splitter {
@@ -107,6 +109,9 @@ func (s *splitter) addOutput(p part) {
 	case start[0] != '{' && hasMemberTable(p.text):
 		from, to := memberTableSpan(p.text)
 		s.addSlice(p, from, to, KindMembers)
+		if len(s.pending) > 0 && s.pending[0].entity == memberEntity && isOneTable(p.text[from:to]) {
+			s.parts[len(s.parts)-1].command, s.pending = s.pending[0], nil
+		}
 	case s.addJSON(p):
 	case bytes.Contains(start, []byte("-----BEGIN ")) &&
 		(pemPreamble().Match(firstContentLine(start)) || KindByName(p.Source) == KindCertificates):
@@ -116,6 +121,7 @@ func (s *splitter) addOutput(p part) {
 	default:
 		s.other = append(s.other, p.text...)
 		s.hasOtherOutput = s.hasOtherOutput || len(s.pending) > 0 && s.pending[0].entity == ""
+		s.hasToolOutput = s.hasToolOutput || s.inTool
 		s.pending = nil // the text may be the rest of the command line
 	}
 }

@@ -3,7 +3,6 @@ package evidence
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -14,10 +13,7 @@ import (
 // Answer is what the output of the ziti CLI says about one question.
 type Answer struct {
 	Truth logic.Truth
-	// Presumed replaces an Unknown if one assumes that the user ran the command for the subject of the question, and
-	// gave all of its output. Without its command line, an empty table could be that of any service.
-	Presumed logic.Truth
-	Cited    []Citation // for Truth or Presumed
+	Cited []Citation
 }
 
 func proven(holds bool, cited ...Citation) Answer {
@@ -25,13 +21,6 @@ func proven(holds bool, cited ...Citation) Answer {
 		return Answer{Truth: logic.Yes, Cited: cited}
 	}
 	return Answer{Truth: logic.No, Cited: cited}
-}
-
-// Likely returns the truth or, if that is unknown, what is presumed.
-func (a Answer) Likely() logic.Truth { return cmp.Or(a.Truth, a.Presumed) }
-
-func (a Answer) presumed() Answer {
-	return Answer{Presumed: a.Likely(), Cited: a.Cited}
 }
 
 // State answers questions about the network at the time when the user ran the ziti CLI, which the output does not show.
@@ -45,13 +34,13 @@ type State struct {
 	routers     map[string]*Router      // by name and by ID
 	links       map[[2]string]*Link     // by both orders of its routers; one that is up, if there is one
 	isLinked    map[string]bool
-	advice      map[string]*Advice // by adviceKey
-	byIdentity  map[string]*Advice // the last pair with the identity
-	byService   map[string]*Advice
-	configs     []ServiceConfig
-	complete    map[listingKey]*listing // the last such listing
-	askedAbout  map[string]bool         // the identities whose rows the policy advisor was asked for
-	ofService   map[string]*listing     // by service: a complete listing that has its terminators
+	advice      map[string]*Advice   // by adviceKey
+	byIdentity  map[string][]*Advice // the pairs, in order of position
+	byService   map[string][]*Advice
+	configs     map[string][]*ServiceConfig // by service
+	complete    map[listingKey]*listing     // the last such listing
+	ofService   map[string]*listing         // by service: a complete listing that has its terminators, but may have a filter
+	anyRouter   Answer
 }
 
 type listingKey struct {
@@ -63,9 +52,9 @@ func newState(set *Set, inv *inventory.Inventory) *State {
 	s := &State{
 		inventory: inv, names: map[string]string{}, isService: map[string]bool{},
 		terminators: map[string][]Terminator{}, routers: map[string]*Router{}, links: map[[2]string]*Link{},
-		isLinked: map[string]bool{}, advice: map[string]*Advice{}, byIdentity: map[string]*Advice{},
-		byService: map[string]*Advice{}, configs: set.serviceConfigs,
-		complete: map[listingKey]*listing{}, ofService: map[string]*listing{}, askedAbout: map[string]bool{},
+		isLinked: map[string]bool{}, advice: map[string]*Advice{}, byIdentity: map[string][]*Advice{},
+		byService: map[string][]*Advice{}, configs: map[string][]*ServiceConfig{},
+		complete: map[listingKey]*listing{}, ofService: map[string]*listing{},
 	}
 	if inv != nil {
 		for _, pair := range inv.Pairs() {
@@ -87,16 +76,28 @@ func newState(set *Set, inv *inventory.Inventory) *State {
 			s.links[[2]string{l.Dialer, l.Acceptor}], s.links[[2]string{l.Acceptor, l.Dialer}] = l, l
 		}
 	}
-	for i := range set.advice.Rows {
-		row := &set.advice.Rows[i]
+	delete(s.names, "")
+	for i, c := range set.serviceConfigs {
+		s.configs[s.name(c.Service)] = append(s.configs[s.name(c.Service)], &set.serviceConfigs[i])
+	}
+	s.indexAdvice(slices.Clone(set.advice.Rows))
+	s.indexListings(set)
+	s.anyRouter = s.findOnlineRouter(set.routers.Rows)
+	return s
+}
+
+func (s *State) indexAdvice(rows []Advice) {
+	slices.SortStableFunc(rows, func(a, b Advice) int {
+		return cmp.Or(strings.Compare(a.Source, b.Source), a.Line-b.Line)
+	})
+	for i := range rows {
+		row := &rows[i]
 		s.advice[adviceKey(row.Identity, row.Service)], s.isService[row.Service] = row, true
 		if row.isPair() {
-			s.byIdentity[row.Identity], s.byService[row.Service] = row, row
+			s.byIdentity[row.Identity] = append(s.byIdentity[row.Identity], row)
+			s.byService[row.Service] = append(s.byService[row.Service], row)
 		}
 	}
-	delete(s.names, "")
-	s.indexListings(set)
-	return s
 }
 
 func (s *State) indexListings(set *Set) {
@@ -104,9 +105,6 @@ func (s *State) indexListings(set *Set) {
 		l := &set.listings.Rows[i]
 		if l.Scope == scopeUnstated && set.inCollection(l.Source) { // "zlog collect" uses no filter
 			l.Scope = scopeAll
-		}
-		if l.Of == adviceEntity && l.Identity != "" {
-			s.askedAbout[l.Identity] = true
 		}
 		if !l.Complete || l.Scope == scopeFiltered {
 			continue
@@ -123,10 +121,8 @@ func (s *State) indexListings(set *Set) {
 	}
 }
 
-// isUnfiltered reports whether the command had no filter. A list of several services was not filtered by service.
-func (l *listing) isUnfiltered() bool {
-	return l.Scope == scopeAll || l.Scope == scopeUnstated && l.Of == terminatorEntity && len(l.Names) > 1
-}
+// isUnfiltered reports whether the command line shows that there was no filter.
+func (l *listing) isUnfiltered() bool { return l.Scope == scopeAll }
 
 func (s *State) name(nameOrID string) string { return cmp.Or(s.names[nameOrID], nameOrID) }
 
@@ -169,7 +165,7 @@ func (s *State) allTerminatorsOf(service string) *listing {
 	if whole := s.whole(terminatorEntity); whole != nil && whole.isUnfiltered() {
 		return whole
 	}
-	return cmp.Or(s.ofOwner(terminatorEntity, service, ""), s.ofService[service])
+	return s.ofOwner(terminatorEntity, service, "")
 }
 
 // routerOf returns the router of a terminator, or nil if it is not listed.
@@ -190,12 +186,8 @@ func (s *State) HasTerminator(service string) Answer {
 	if own := s.ofOwner(terminatorEntity, name, ""); own != nil {
 		return proven(len(own.Names) > 0, own.cite())
 	}
-	switch whole := s.whole(terminatorEntity); {
-	case whole == nil:
-	case whole.isUnfiltered() && (isName || len(whole.Names) == 0):
-		return proven(false, whole.cite())
-	case len(whole.Names) == 0 || isName:
-		return proven(false, whole.cite()).presumed()
+	if all := s.allTerminatorsOf(name); all != nil && (isName || len(all.Names) == 0) {
+		return proven(false, all.cite())
 	}
 	return Answer{}
 }
@@ -230,24 +222,17 @@ func (s *State) RouterOnline(router string) Answer {
 	return Answer{}
 }
 
-// AnyRouterOnline reports whether the network has an online router.
-func (s *State) AnyRouterOnline() Answer {
-	var online *Router
-	for _, r := range s.routers {
-		if r.Online && (online == nil || r.ID < online.ID) {
-			online = r
-		}
+// AnyRouterOnline reports whether the network has an online router. It is unknown if there are no routers at all.
+func (s *State) AnyRouterOnline() Answer { return s.anyRouter }
+
+func (s *State) findOnlineRouter(routers []Router) Answer {
+	if i := slices.IndexFunc(routers, func(r Router) bool { return r.Online }); i >= 0 {
+		return proven(true, routers[i].cite())
 	}
-	whole := s.whole(routerEntity)
-	switch {
-	case online != nil:
-		return proven(true, online.cite())
-	case whole == nil:
-		return Answer{}
-	case whole.isUnfiltered():
+	if whole := s.whole(routerEntity); whole != nil && whole.isUnfiltered() && len(whole.Names) > 0 {
 		return s.anyOnline(whole, whole.Names)
 	}
-	return s.anyOnline(whole, whole.Names).presumed()
+	return Answer{}
 }
 
 // anyOnline reports whether any of some routers in a listing is online.
@@ -283,13 +268,10 @@ func (s *State) Linked(a, b string) Answer {
 	}
 	// A log may be named differently from its router.
 	isRouter := func(name string) bool { return s.routers[name] != nil || s.isLinked[name] }
-	switch {
-	case whole == nil:
-		return Answer{}
-	case whole.isUnfiltered() && isRouter(a) && isRouter(b):
+	if whole != nil && whole.isUnfiltered() && isRouter(a) && isRouter(b) {
 		return proven(false, cited)
 	}
-	return proven(false, cited).presumed()
+	return Answer{}
 }
 
 // CanDial reports whether a service policy lets an identity dial a service.
@@ -305,7 +287,7 @@ func (s *State) CanBind(identity, service string) Answer {
 // HasBinder reports whether a service policy lets any identity host a service.
 func (s *State) HasBinder(service string) Answer {
 	rows := s.Advice(service)
-	if i := slices.IndexFunc(rows, func(row Advice) bool { return row.Bind }); i >= 0 {
+	if i := slices.IndexFunc(rows, func(row *Advice) bool { return row.Bind }); i >= 0 {
 		return proven(true, rows[i].cite())
 	}
 	service, _ = s.serviceName(service)
@@ -313,18 +295,16 @@ func (s *State) HasBinder(service string) Answer {
 	switch {
 	case len(rows) == 0 && orphan != nil:
 		return proven(false, orphan.cite())
-	case len(rows) == 0:
-		return Answer{}
-	case s.ofOwner(adviceEntity, service, "") != nil:
+	case len(rows) > 0 && s.HasAllAdvice(service):
 		return proven(false, rows[0].cite())
-	case len(s.askedAbout) == 1: // the rows of one identity say nothing about the others
-		return Answer{}
 	}
-	return proven(false, rows[0].cite()).presumed()
+	return Answer{}
 }
 
-// AdvisedServices returns the services that the policy advisor pairs with an identity, in order.
-func (s *State) AdvisedServices() []string { return slices.Sorted(maps.Keys(s.byService)) }
+// HasAllAdvice reports whether the output shows that it has every row of the policy advisor for a service.
+func (s *State) HasAllAdvice(service string) bool {
+	return s.whole(adviceEntity) != nil || s.ofOwner(adviceEntity, s.ServiceName(service), "") != nil
+}
 
 func (s *State) access(identity, service string, allows func(*Advice) bool) Answer {
 	if row := s.pair(identity, service); row != nil {
@@ -342,12 +322,9 @@ func (s *State) access(identity, service string, allows func(*Advice) bool) Answ
 	if l := s.ofOwner(adviceEntity, "", identity); l != nil && isName {
 		return proven(false, l.cite())
 	}
-	switch l := s.ofOwner(adviceEntity, service, ""); {
-	case identity == "" || !isName:
-	case l != nil && withIdentity != nil: // otherwise, the log may be named differently from its identity
+	// Unless some row has the identity, its log may be named differently.
+	if l := s.ofOwner(adviceEntity, service, ""); l != nil && isName && withIdentity != nil {
 		return proven(false, l.cite())
-	case withIdentity != nil || withService != nil:
-		return proven(false, cmp.Or(withIdentity, withService).cite()).presumed()
 	}
 	return Answer{}
 }
@@ -361,21 +338,13 @@ func (s *State) pair(identity, service string) *Advice {
 	return nil
 }
 
-// Advice returns the policy advisor's rows that pair a service with an identity, in order of identity.
-func (s *State) Advice(service string) (rows []Advice) {
-	service, _ = s.serviceName(service)
-	for _, row := range s.advice {
-		if row.isPair() && row.Service == service {
-			rows = append(rows, *row)
-		}
-	}
-	slices.SortFunc(rows, func(a, b Advice) int { return strings.Compare(a.Identity, b.Identity) })
-	return rows
-}
+// Advice returns the policy advisor's rows that pair a service with an identity.
+func (s *State) Advice(service string) []*Advice { return s.byService[s.ServiceName(service)] }
 
 // IdentityHasRouter reports whether an edge router policy gives an identity any edge router, online or not.
 func (s *State) IdentityHasRouter(identity string) Answer {
-	if row := s.byIdentity[s.name(identity)]; row != nil {
+	if rows := s.byIdentity[s.name(identity)]; rows != nil {
+		row := rows[len(rows)-1]
 		return proven(row.identityHasRouter(), row.cite())
 	}
 	return hasRouter(s.ofOwner(routerEntity, "", s.name(identity)))
@@ -384,7 +353,8 @@ func (s *State) IdentityHasRouter(identity string) Answer {
 // ServiceHasRouter reports whether a service edge router policy gives a service any edge router, online or not.
 func (s *State) ServiceHasRouter(service string) Answer {
 	service, _ = s.serviceName(service)
-	if row := s.byService[service]; row != nil {
+	if rows := s.byService[service]; rows != nil {
+		row := rows[len(rows)-1]
 		return proven(row.serviceHasRouter(), row.cite())
 	}
 	return hasRouter(s.ofOwner(routerEntity, service, ""))
@@ -404,9 +374,9 @@ func (s *State) IdentityHasOnlineRouter(identity string) Answer {
 		return s.anyOnline(l, l.Names)
 	}
 	var decisive *Advice // an online router outranks the rows that cover all of the identity's routers
-	for _, row := range s.advice {
+	for _, row := range s.byIdentity[identity] {
 		decides := row.sharesOnlineRouter() || row.CommonRouters == row.IdentityRouters
-		if row.isPair() && row.Identity == identity && decides && (decisive == nil ||
+		if decides && (decisive == nil ||
 			cmp.Or(decisive.OnlineRouters-row.OnlineRouters, strings.Compare(row.Service, decisive.Service)) < 0) {
 			decisive = row
 		}
@@ -463,53 +433,28 @@ func (s *State) commonRouters(identity, service string) (common []string, own, o
 	return common, own, other
 }
 
-// HostConfig returns the host.v1 config of a service, and reports whether it has one.
-func (s *State) HostConfig(service string) (*ServiceConfig, Answer) { return s.config(service, hostV1) }
-
-// InterceptConfig returns the intercept.v1 config of a service, and reports whether it has one.
-func (s *State) InterceptConfig(service string) (*ServiceConfig, Answer) {
-	return s.config(service, interceptV1)
+// HasHostConfig reports whether a service has a host.v1 or host.v2 config.
+func (s *State) HasHostConfig(service string) Answer {
+	if hosts := s.hostConfigs(service); len(hosts) > 0 {
+		return proven(true, hosts[0].cite())
+	}
+	if l := s.ofOwner(configEntity, s.ServiceName(service), ""); l != nil {
+		return proven(false, l.cite())
+	}
+	return Answer{}
 }
 
-// AllowsInterceptedPorts reports whether a host.v1 that forwards the dialed port allows all ports of the service's
-// intercept.v1, and returns the ranges that it does not allow.
-func (s *State) AllowsInterceptedPorts(service string) (a Answer, rejected []string) {
-	host, hasHost := s.HostConfig(service)
-	intercept, hasIntercept := s.InterceptConfig(service)
-	if host == nil || intercept == nil || !host.ForwardsPort {
-		return Answer{}, nil
-	}
-	for _, r := range withoutPorts(intercept.Ports, host.Ports) {
-		rejected = append(rejected, r.String())
-	}
-	a = proven(len(rejected) == 0, intercept.cite(), host.cite())
-	if hasHost.Truth != logic.Yes || hasIntercept.Truth != logic.Yes {
-		a = a.presumed()
-	}
-	return a, rejected
-}
-
-// config presumes that a config without a command line is the service's, if it is the only one of its type.
-func (s *State) config(service, configType string) (*ServiceConfig, Answer) {
-	service, _ = s.serviceName(service)
-	var unowned []*ServiceConfig
-	for i := range slices.Backward(s.configs) {
-		switch c := &s.configs[i]; {
-		case c.Type != configType:
-		case c.Service == "":
-			unowned = append(unowned, c)
-		case s.name(c.Service) == service:
-			return c, proven(true, c.cite())
+// AllowsPort reports whether each host config of a service that forwards the dialed port allows this one.
+func (s *State) AllowsPort(service string, port int) (a Answer) {
+	for _, host := range s.hostConfigs(service) {
+		if host.ForwardsPort && a.Truth != logic.No {
+			a = proven(host.hasPort(port), host.cite())
 		}
 	}
-	if l := s.ofOwner(configEntity, service, ""); l != nil {
-		return nil, proven(false, l.cite())
-	}
-	if len(unowned) == 1 {
-		return unowned[0], proven(true, unowned[0].cite()).presumed()
-	}
-	if l := s.whole(configEntity); l != nil && len(unowned) == 0 {
-		return nil, proven(false, l.cite()).presumed()
-	}
-	return nil, Answer{}
+	return a
+}
+
+func (s *State) hostConfigs(service string) []*ServiceConfig {
+	return slices.DeleteFunc(slices.Clone(s.configs[s.ServiceName(service)]),
+		func(c *ServiceConfig) bool { return c.Service == "" || c.Type == interceptV1 })
 }

@@ -53,6 +53,8 @@ const (
 	orders = "numbat orders"
 )
 
+const allValid = "$ ziti fabric validate terminators\nstarted validation of 2 terminators\n$\n"
+
 type question func(*evidence.State) evidence.Answer
 
 func ask1(method func(*evidence.State, string) evidence.Answer, a string) question {
@@ -66,7 +68,8 @@ func ask2(method func(*evidence.State, string, string) evidence.Answer, a, b str
 func TestState_Answers(t *testing.T) {
 	type state = evidence.State
 	hosted := func(service string) question { return ask1((*state).HasTerminator, service) }
-	hasHost := func(s *state) evidence.Answer { _, a := s.HostConfig(wiki); return a }
+	hasHost := ask1((*state).HasHostConfig, wiki)
+	allows := func(port int) question { return func(s *state) evidence.Answer { return s.AllowsPort(orders, port) } }
 	_, emptyTable, _ := strings.Cut(cli("terminators-none.txt"), "\n")
 	secondPage := strings.NewReplacer("4kQw", "9aBc", "1-1 of", "2-2 of").Replace(cli("terminators-page.txt"))
 	const list = "$ ziti edge list terminators "
@@ -78,14 +81,23 @@ func TestState_Answers(t *testing.T) {
 	}{
 		{"a row", cli("terminators.txt"), hosted(orders), "yes"},
 		{"the fabric's row", cli("terminators-fabric.txt"), hosted(orders), "yes"},
-		{"a list of several services", cli("terminators.txt"), hosted("crm"), "no"},
+		{"an unfiltered list", list + "\n" + cli("terminators.txt"), hosted("crm"), "no"},
+		{"a list without its command", entityList(2, terminator("a", "r"), terminator("b", "r")), hosted("crm"), "unknown"},
+		{"rows from jq", list + "-j | jq '.data[:1]'\n[" + terminator("a", "r") + "]", hosted("crm"), "unknown"},
+		{"a later empty list", cli("terminators.txt", "terminators-none.txt"), hosted(wiki), "no"},
+		{"a later list of another service", cli("terminators.txt", "terminators-none.txt"), hosted(orders), "yes"},
+		{"a router that went offline", cli("edge-routers.txt", "edge-routers-offline.txt"), ask1((*state).RouterOnline, "Qw9Er3Ty7U"), "no"},
+		{"a host that later advice lacks", advice + "\n" + strings.ReplaceAll(strings.ReplaceAll(advice, "gw-dibbler", "x"), "N Bind: Y", "Y Bind: N"),
+			ask1((*state).HasBinder, wiki), "no"},
+		{"a port of all hosts in host.v2", cli("service-configs-v2.txt"), allows(443), "yes"},
+		{"a port of one host in host.v2", cli("service-configs-v2.txt"), allows(8080), "no"},
 		{"the first page", cli("terminators-page.txt"), hosted(orders), "unknown"},
 		{"both pages", list + "'limit 1'\n" + cli("terminators-page.txt") + list + "'skip 1 limit 1'\n" + secondPage, hosted(orders), "no"},
 		{"a page twice", list + "\n" + cli("terminators-page.txt") + list + "\n" + cli("terminators-page.txt"), hosted(orders), "unknown"},
 		{"no total", strings.TrimSuffix(cli("terminators.txt"), "results: 1-2 of 2\n"), hosted("crm"), "unknown"},
 		{"an empty list of the service", cli("terminators-none.txt"), hosted(wiki), "no"},
 		{"an empty list of another service", cli("terminators-none.txt"), hosted(orders), "unknown"},
-		{"an empty list without its command", emptyTable, hosted(wiki), "presumed no"},
+		{"an empty list without its command", emptyTable, hosted(wiki), "unknown"},
 		{"a root prompt", "# ziti edge list service terminators quokka-wiki\n" + emptyTable, hosted(wiki), "no"},
 		{"a filter by name or ID", list + `'service.name="crm" or service="crm"'` + "\n" + emptyTable, hosted("crm"), "no"},
 		{"another filter", list + `'router="x"'` + "\n" + cli("terminators.txt"), hosted("crm"), "unknown"},
@@ -102,14 +114,14 @@ func TestState_Answers(t *testing.T) {
 		{"a link in JSON", cli("links.json"), ask2((*state).Linked, "er-bilby", "er-dunnart"), "yes"},
 		{"a failed link", strings.Replace(cli("links.txt"), "Connected", "Failed   ", 1), ask2((*state).Linked, "er-bilby", "er-dunnart"), "no"},
 		{"no link", cli("routers-fabric.txt", "links.txt"), ask2((*state).Linked, "er-bilby", "transit-quoll"), "no"},
-		{"no link to an unknown name", cli("links.txt"), ask2((*state).Linked, "er-bilby", "router-b"), "presumed no"},
+		{"no link to an unknown name", cli("links.txt"), ask2((*state).Linked, "er-bilby", "router-b"), "unknown"},
 		{"some links", strings.Replace(cli("links.txt"), "of 1", "of 12", 1), ask2((*state).Linked, "er-bilby", "x"), "unknown"},
 
 		{"dial", advice, ask2((*state).CanDial, laptop, wiki), "yes"},
 		{"bind", advice, ask2((*state).CanBind, laptop, wiki), "no"},
 		{"no row for the pair", advice, ask2((*state).CanDial, laptop, orders), "no"},
-		{"rows that are cut off", advice[:strings.Index(advice, "OKAY : gw")], ask2((*state).CanDial, laptop, orders), "presumed no"},
-		{"rows from grep", strings.Replace(advice, "-q", "-q | grep OKAY", 1), ask2((*state).CanDial, laptop, orders), "presumed no"},
+		{"rows that are cut off", advice[:strings.Index(advice, "OKAY : gw")], ask2((*state).CanDial, laptop, orders), "unknown"},
+		{"rows from grep", strings.Replace(advice, "-q", "-q | grep OKAY", 1), ask2((*state).CanDial, laptop, orders), "unknown"},
 		{"no services", advice, ask2((*state).CanDial, "Default Admin", wiki), "no"},
 		{"the identity has no router", cli("advisor-identity-no-router.txt"), ask1((*state).IdentityHasRouter, laptop), "no"},
 		{"the service has no router", cli("advisor-service-no-router.txt"), ask1((*state).ServiceHasRouter, wiki), "no"},
@@ -119,8 +131,8 @@ func TestState_Answers(t *testing.T) {
 		{"repaired", cli("advisor-routers-offline.txt", "advisor.txt"), ask2((*state).ShareOnlineRouter, laptop, wiki), "yes"},
 
 		{"a service's configs", cli("service-configs.txt"), hasHost, "yes"},
-		{"a bare config", cli("show-config.json"), hasHost, "presumed yes"},
-		{"another type of config", strings.Replace(cli("service-configs.txt"), "host.v1", "host.v2", 1), hasHost, "unknown"},
+		{"a bare config", cli("show-config.json"), hasHost, "unknown"},
+		{"another type of config", strings.Replace(cli("service-configs.txt"), "host.v1", "ziti-tunneler-server.v1", 1), hasHost, "unknown"},
 		{"no configs", "$ ziti edge list service configs quokka-wiki -j\n" + entityList(0), hasHost, "no"},
 	} {
 		report := checkText(t, test.text)
@@ -134,9 +146,6 @@ func TestState_Answers(t *testing.T) {
 		for form, r := range forms {
 			a := test.ask(r.State)
 			got := a.Truth.String()
-			if a.Presumed != logic.Unknown {
-				got = "presumed " + a.Presumed.String()
-			}
 			if got != test.want || (len(a.Cited) == 0) != (got == "unknown") {
 				t.Errorf("%s, %s: got %s with %v, want %s", test.name, form, got, a.Cited, test.want)
 			}
@@ -147,18 +156,15 @@ func TestState_Answers(t *testing.T) {
 	}
 }
 
-func TestState_ServiceConfigs(t *testing.T) {
-	s := checkText(t, cli("service-configs.txt")).State
-	host, _ := s.HostConfig(wiki)
-	intercept, _ := s.InterceptConfig(wiki)
-	if !slices.Equal(host.Addresses, []string{"wiki.potoroo.example.com"}) || host.Ports[0].String() != "8080" ||
-		len(intercept.Addresses) != 3 || intercept.Ports[1].String() != "8000-8099" {
-		t.Errorf("host = %+v, intercept = %+v", host, intercept)
+func TestState_CitesHostConfig(t *testing.T) {
+	cited := checkText(t, cli("service-configs.txt")).State.HasHostConfig(wiki).Cited
+	if len(cited) != 1 || !strings.Contains(cited[0].Text, "address=wiki.potoroo.example.com port=8080") {
+		t.Errorf("cited = %+v", cited)
 	}
 }
 
 func TestTables_WrappedAtAnyWidth(t *testing.T) {
-	text := cli("terminators.txt", "edge-routers-offline.txt", "links.txt", "advisor-no-access.txt", "advisor-routers-offline.txt")
+	text := "$ ziti edge list terminators\n" + cli("terminators.txt", "edge-routers-offline.txt", "links.txt", "advisor-no-access.txt", "advisor-routers-offline.txt")
 	for width := 50; width < 200; width++ {
 		s := checkText(t, wrapAt(width, text)).State
 		got := []logic.Truth{s.HasTerminator(orders).Truth, s.Linked("er-bilby", "er-dunnart").Truth,
@@ -173,6 +179,8 @@ func TestCLIOutput_Findings(t *testing.T) {
 	outage := cli("terminators.txt") + "$ ziti edge list edge-routers\n" + cli("edge-routers-offline.txt")
 	guide := "\nPolicy General Guidelines\n  STATUS = Will be OKAY or ERROR. \n" + strings.Repeat("-", 79) + "\n"
 	orphan := "ERROR: laptop \n  - Identity does not have access to any services. Adjust service policies.\n\n"
+	const memberList = "$ ziti agent cluster list --app-id east\n"
+	down, invalid := memberList+members("east leader", "west", "north down"), cli("validate-terminators.txt")
 	log := strings.Repeat(dated["other.log"], 200)
 	for _, test := range []struct {
 		name, text string
@@ -180,9 +188,22 @@ func TestCLIOutput_Findings(t *testing.T) {
 		skipped    evidence.Reason
 	}{
 		{"a healthy network", cli("terminators.txt", "routers-fabric.txt", "links.txt", "advisor.txt"), "", ""},
+		{"online routers", cli("edge-routers.txt"), "", ""},
+		{"an unused identity", cli("advisor-unused-identity.txt"), "", evidence.IdentityMayBeUnused},
+		{"the only client has no router", strings.Replace(cli("advisor-unused-identity.txt"), "Dial: Y", "Dial: N", 1), evidence.NoCommonRouter, ""},
+		{"the leader's list", down, evidence.VoterDisconnected, ""},
+		{"the leader's list in a log", log + down + log, evidence.VoterDisconnected, ""},
+		{"a voter that came back", down + memberList + members("east leader", "west", "north"), "", ""},
+		{"a wrapped member list", strings.Replace(cli("members-wrapped.txt"), "list", "list -i echidna", 1), evidence.VoterDisconnected, ""},
+		{"a wrapped validation", wrapAt(60, invalid), evidence.InvalidTerminator, ""},
+		{"a later validation", invalid + allValid, "", ""},
+		{"a removed terminator", strings.Replace(invalid, "false", "true", 1), "", ""},
+		{"an unanswered validation", strings.Replace(invalid, "InvalidBadState", "Unknown", 1), "", evidence.NotValidated},
+		{"an unfinished validation", strings.TrimSuffix(allValid, "$\n"), "", evidence.NothingChecked},
+		{"another tool", outage + "$ nc -vz localhost 6262\nConnection succeeded!\n", evidence.OfflineRouters, evidence.ToolOutputUnread},
 		{"the guide", guide + orphan + cli("advisor.txt")[strings.Index(cli("advisor.txt"), "ERROR"):], "", ""},
 		{"beside log lines", log + cli("advisor.txt"), "", ""},
-		{"the administrator alone", strings.Replace(orphan, "laptop", "Default Admin", 1), "", ""},
+		{"the administrator alone", strings.Replace(orphan, "laptop", "Default Admin", 1), "", evidence.NothingChecked},
 		{"another identity alone", orphan, evidence.NoAccess, ""},
 		{"no router", cli("advisor-service-no-router.txt"), evidence.NoCommonRouter, ""},
 		{"tables", outage, evidence.OfflineRouters, ""},
@@ -218,7 +239,7 @@ func TestCLIOutput_TruncatedProvesNoAbsence(t *testing.T) {
 		"links.txt":           ask2((*evidence.State).Linked, "er-bilby", "er-dunnart"),
 		"routers-of-pair.txt": ask1((*evidence.State).ServiceHasRouter, wiki),
 		"advisor.txt":         ask2((*evidence.State).CanBind, "gw-dibbler", orders),
-		"service-configs.txt": func(s *evidence.State) evidence.Answer { _, a := s.InterceptConfig(wiki); return a },
+		"service-configs.txt": ask1((*evidence.State).HasHostConfig, wiki),
 	} {
 		text := []byte(cli(name))
 		for end := range text {

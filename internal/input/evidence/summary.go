@@ -27,6 +27,7 @@ type reducedSet struct {
 	Links          []Link             `json:"links,omitempty"`
 	Advice         []Advice           `json:"policy_advice,omitempty"`
 	ServiceConfigs []ServiceConfig    `json:"service_configurations,omitempty"`
+	Validations    []Validation       `json:"terminator_validations,omitempty"`
 	Listings       []listing          `json:"listings,omitempty"`
 	Collections    []*Collection      `json:"collections,omitempty"`
 	Clients        []clientResult     `json:"clients,omitempty"`
@@ -77,6 +78,7 @@ func (r *Report) RedactedJSON(leftOut bool, alias AliasFuncs) []byte {
 		Schema: summarySchema, Configs: s.configs, Certificates: s.certificates, MemberLists: s.memberLists,
 		Terminators: storedTerminators{Rows: s.terminators.Rows}, Routers: s.routers.Rows, Links: s.links.Rows,
 		Advice: s.advice.Rows, ServiceConfigs: s.serviceConfigs, Listings: s.listings.Rows,
+		Validations: s.validations.Rows,
 		Collections: s.collections, Clients: r.clients, Devices: s.deviceLogs, LeftOut: leftOut,
 	})
 	_ = json.Unmarshal(data, &out)
@@ -227,6 +229,10 @@ func (a *aliaser) lists(s *reducedSet) {
 		l := &s.Links[i]
 		l.Source, l.ID, l.Dialer, l.Acceptor = a.File(l.Source), a.ID(l.ID), a.Router(l.Dialer), a.Router(l.Acceptor)
 	}
+	for i := range s.Validations {
+		v := &s.Validations[i]
+		v.Source, v.ID, v.RouterID = a.File(v.Source), a.ID(v.ID), a.Node(v.RouterID)
+	}
 	for i := range s.Listings {
 		l := &s.Listings[i]
 		l.Source, l.Service, l.Identity = a.File(l.Source), a.Service(l.Service), a.Identity(l.Identity)
@@ -346,6 +352,9 @@ func (s *Set) addSummarizedLists(in *reducedSet) {
 	}
 	for _, l := range in.Links {
 		s.mergeLink(l)
+	}
+	for _, row := range in.Validations {
+		s.mergeValidation(row)
 	}
 	for _, row := range in.Advice {
 		s.mergeAdvice(row)

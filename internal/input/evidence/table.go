@@ -39,6 +39,8 @@ type table struct {
 	rows   []tableRow
 	total  int // of all pages, or unknownTotal
 	lines  int
+
+	hasBadRow bool
 }
 
 type tableRow struct {
@@ -58,7 +60,8 @@ func (t *table) cell(row tableRow, column string) string {
 // of the ziti CLI starts there.
 func findTable(lines [][]byte) (Kind, int) {
 	r := tableReader{lines: lines}
-	if kind := kindOfTable(r.readHeader()); kind != "" {
+	kind := kindOfTable(r.readHeader())
+	if kind != "" && (kind != KindWrappedMembers || r.isWrapped) { // see parseMemberTables for the others
 		return kind, r.readRows().lines
 	}
 	return "", 0
@@ -71,12 +74,19 @@ func parseTable(text []byte) *table {
 	return r.readRows()
 }
 
+// isOneTable reports whether text is a table and nothing else.
+func isOneTable(text []byte) bool {
+	r := tableReader{lines: slices.Collect(bytes.Lines(text))}
+	return r.readHeader() != nil && r.readRows().lines == len(r.lines)
+}
+
 type tableReader struct {
 	lines     [][]byte
 	next      int
 	separator string
 	header    []string
 	width     int // of the header's first line, which is the terminal's if it is wrapped
+	isWrapped bool
 }
 
 // peek returns the next line without its line ending, and reports whether there is one.
@@ -116,6 +126,7 @@ func (r *tableReader) readHeader() []string {
 		if more := string(bytes.Join(rest[:n], nil)); more == strings.ToUpper(more) {
 			line += more
 			r.next += n
+			r.isWrapped = true
 		}
 	}
 	cells := strings.Split(strings.Join(strings.Fields(line), ""), r.separator)
@@ -173,6 +184,7 @@ func (r *tableReader) readRow() []string {
 
 // addRow adds a row. One without an ID continues the cells of the previous one.
 func (t *table) addRow(line int, cells []string) {
+	t.hasBadRow = t.hasBadRow || cells == nil
 	if len(cells) > 0 && cells[0] != "" {
 		t.rows = append(t.rows, tableRow{line, cells})
 	} else if len(t.rows) > 0 {

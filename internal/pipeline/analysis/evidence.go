@@ -2,7 +2,9 @@ package analysis
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
+	"slices"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
@@ -58,4 +60,18 @@ func (sess *Session) appendEvidenceSources(result *diagnosis.Result, report *evi
 		source.Node = nodes[source.Name]
 		result.Sources = append(result.Sources, source)
 	}
+	result.Certificates = sess.listCertificates(report)
+}
+
+// listCertificates returns the distinct expiry dates of each file, earliest first.
+func (sess *Session) listCertificates(report *evidence.Report) (all []diagnosis.Certificate) {
+	for _, e := range report.Expiries {
+		_, renewal := sess.noteText(string(e.Due))
+		all = append(all, diagnosis.Certificate{Source: e.Source, Expires: diagnosis.Time{Time: e.At}, Renewal: renewal})
+	}
+	slices.SortFunc(all, func(a, b diagnosis.Certificate) int {
+		return cmp.Or(a.Expires.Compare(b.Expires.Time), cmp.Compare(a.Source, b.Source),
+			cmp.Compare(a.Renewal, b.Renewal))
+	})
+	return slices.Compact(all)
 }

@@ -26,7 +26,8 @@ func (sess *Session) reportSkipped(out *Outcome) {
 			if s.Notice != "" && !strings.HasSuffix(s.Notice, ".") {
 				s.Notice += "."
 			}
-			s.Notice = strings.TrimSpace(s.Notice + " " + sess.describeSkip(reason))
+			subjects := out.Evidence.Subjects[evidence.Skip{Source: s.Name, Reason: reason}]
+			s.Notice = strings.TrimSpace(s.Notice + " " + sess.describeSkip(reason, subjects))
 		}
 		if slices.ContainsFunc(s.Skipped, evidence.MayHideProblem) {
 			files++
@@ -63,7 +64,29 @@ func skipReasons(out *Outcome) map[string][]evidence.Reason {
 	for _, name := range unrecognizedSources(out) {
 		reasons[name] = append(reasons[name], evidence.NotRecognized)
 	}
+	for _, name := range uncheckedSources(out) {
+		if !slices.ContainsFunc(reasons[name], evidence.MayHideProblem) {
+			reasons[name] = append(reasons[name], evidence.NothingChecked)
+		}
+	}
 	return reasons
+}
+
+// uncheckedSources returns the evidence files if they are the whole input, and no check ran on any of them.
+func uncheckedSources(out *Outcome) (names []string) {
+	if out.Evidence.RanAnyCheck() {
+		return nil
+	}
+	for i := range out.Result.Sources {
+		switch s := &out.Result.Sources[i]; {
+		case s.Events == 0:
+		case !s.Evidence:
+			return nil
+		default:
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 // maxBannerLines is how many lines of plain text a rotated file may consist of and still count as part of its log. A
@@ -103,16 +126,26 @@ func unrecognizedSources(out *Outcome) []string {
 	return names
 }
 
-// describeSkip returns the pack's wording for a reason: what was skipped and what to do.
-func (sess *Session) describeSkip(reason evidence.Reason) string {
+// describeSkip returns the pack's wording for a reason: what was skipped, whom that concerns and what to do.
+func (sess *Session) describeSkip(reason evidence.Reason, subjects []string) string {
+	const maxNamed = 3
+	title, step := sess.noteText(string(reason))
+	subjects = slices.Compact(slices.Sorted(slices.Values(subjects)))
+	if subjects = slices.DeleteFunc(subjects, func(s string) bool { return s == "" }); len(subjects) > 0 {
+		title += " (" + textutil.AndAtMost(subjects, maxNamed, "others") + ")"
+	}
+	return title + ". " + step
+}
+
+// noteText returns the title and the first step of a recipe.
+func (sess *Session) noteText(id string) (title, step string) {
 	set := sess.analyzer.Rules
-	recipe := set.Recipe(string(reason))
+	recipe := set.Recipe(id)
 	if recipe == nil {
-		return string(reason)
+		return id, ""
 	}
-	text := recipe.Title + "."
 	if steps := set.Steps(recipe.Steps.Get(), func(string) string { return "" }, rules.LineContext{}); len(steps) > 0 {
-		text += " " + steps[0].Do
+		step = steps[0].Do
 	}
-	return text
+	return recipe.Title, step
 }

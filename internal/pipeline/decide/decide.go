@@ -74,7 +74,7 @@ func Run(in Input, r *diagnosis.Result) {
 	}
 
 	linked := linkBySubject(in.Clusters, judged, judge.Checks(checks))
-	found := settle.Run(linked.Found, report.State)
+	found := settle.Run(linked.Found, report)
 	for i, s := range in.Clusters {
 		brief[i] = append(brief[i], linked.Brief[s]...)
 		open[i].Unsettled = append(open[i].Unsettled, linked.Brief[s]...)

@@ -35,6 +35,7 @@ const (
 	metricUnobserved   = "zlog_period_unobserved"
 	metricSourceErrors = "zlog_source_errors"
 	metricSilent       = "zlog_cluster_silent"
+	metricExpiry       = "zlog_certificate_expiry_timestamp_seconds"
 )
 
 // metricFamilies lists the metrics in output order. All are gauges.
@@ -48,6 +49,7 @@ var metricFamilies = []struct{ name, help string }{
 	{metricUnobserved, "1 if the oldest lines were not analyzed, to limit memory."},
 	{metricSourceErrors, "Number of logs that could not be read completely."},
 	{metricSilent, "1 if the logs of a cluster have stopped arriving in the log store."},
+	{metricExpiry, "Earliest expiry of the checked certificates in a file, in seconds since the Unix epoch."},
 }
 
 // Metrics is the part of a result that is exported to Prometheus.
@@ -63,6 +65,7 @@ type Metrics struct {
 	findings   map[findingLabels]int
 	lastLog    map[string]time.Time // by node, and by the former nodes of a device
 	nodes      int
+	expiries   []diagnosis.Certificate // earliest first
 }
 
 type findingLabels struct{ id, severity, status, role string }
@@ -73,7 +76,7 @@ type incidentLabels struct{ id, severity, status string }
 func MetricsOf(r *diagnosis.Result) Metrics {
 	m := Metrics{
 		Verdict: r.Verdict, reason: r.Reason, incidents: map[incidentLabels]int{}, findings: map[findingLabels]int{},
-		lastLog: map[string]time.Time{},
+		lastLog: map[string]time.Time{}, expiries: r.Certificates[:min(len(r.Certificates), maxNodeMetrics)],
 	}
 	current, _ := r.Incidents()
 	for _, d := range current {
@@ -197,6 +200,9 @@ func (m *Metrics) collect(samples sampleSet) {
 		if t := m.lastLog[node]; !t.IsZero() {
 			set(metricLastLog, float64(t.UnixMilli())/1e3, "node", node)
 		}
+	}
+	for _, c := range slices.Backward(m.expiries) {
+		set(metricExpiry, float64(c.Expires.Unix()), "file", c.Source)
 	}
 	set(metricNodes, float64(m.nodes))
 	if m.unobserved {

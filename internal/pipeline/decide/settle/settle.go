@@ -2,13 +2,17 @@
 package settle
 
 import (
+	"cmp"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -16,12 +20,14 @@ import (
 )
 
 // Run decides the open causes of each current incident by the output of the ziti CLI. It returns the findings
-// without the failed checks that only repeat such a cause.
-func Run(found []*finding.Linked, state *evidence.State) []*finding.Linked {
+// without the failed checks that only repeat such a cause. If the output decides nothing, the report notes why.
+func Run(found []*finding.Linked, report *evidence.Report) []*finding.Linked {
+	state := report.State
 	if state == nil || state.IsEmpty() {
 		return found
 	}
 	told := map[string]bool{"": true} // the identities and services whose policies a finding now describes
+	staysOpen, routersTold := false, false
 	for _, c := range found {
 		if c.Incident == nil || c.Incident.Fault != nil || c.Status == diagnosis.Resolved {
 			continue
@@ -29,12 +35,23 @@ func Run(found []*finding.Linked, state *evidence.State) []*finding.Linked {
 		q := newInquiry(c, state)
 		c.Settled = q.settle()
 		if len(c.Settled) > 0 && c.Settled[0].Confirmed {
+			routersTold = routersTold || c.Settled[0].Cause == rules.RouterOffline
 			for _, name := range slices.Concat(q.services, q.names, q.blamed) {
 				told[name] = true
 			}
+		} else if now := q.findRecovery(); now != nil {
+			c.Settled = slices.Insert(c.Settled, 0, *now)
+		} else if len(c.Settled) == 0 {
+			staysOpen = staysOpen || q.asked
 		}
 	}
+	if staysOpen {
+		report.SkipUnproven()
+	}
 	isTold := func(o *evidence.Outcome) bool {
+		if o.Check == evidence.AllRoutersOffline {
+			return routersTold
+		}
 		return o.Cited[0].Kind == evidence.KindAdvice &&
 			generic.Every(o.Mentions, func(s string) bool { return told[s] })
 	}
@@ -63,7 +80,7 @@ var listTests = []listTest{
 	{rules.RouterOffline, "", (*inquiry).areNamedRoutersOnline},
 	{rules.RouterOffline, "allowed-routers-offline", (*inquiry).hasOnlineRouter},
 	{rules.NoHostConfig, "host-config-missing", (*inquiry).hasHostConfig},
-	{rules.PortNotAllowed, "intercepted-port-not-allowed", (*inquiry).allowsInterceptedPorts},
+	{rules.PortNotAllowed, portFault, (*inquiry).allowsRejectedPorts},
 	{rules.NoTerminator, "instance-id-unused", (*inquiry).usesInstances},
 	{rules.NoTerminator, "instance-not-bound", (*inquiry).hasInstance},
 	{rules.NoTerminator, "terminator-missing", func(q *inquiry, service string) reply {
@@ -89,12 +106,14 @@ type inquiry struct {
 	routers   []string // the routers that the finding is about
 	instance  *string  // the instance ID that clients dial, if the finding is about one
 	blamed    []string // the identities of the confirmed causes, as the output names them
+	asked     bool     // the finding has a cause that the output could decide
 }
 
 // The faults whose symptoms say what a rule is about.
 const (
-	hostsFault    = "bind-policy-missing" // the hosting side, whoever logs it
-	instanceFault = "instance-not-bound"  // an instance ID
+	hostsFault    = "bind-policy-missing"          // the hosting side, whoever logs it
+	instanceFault = "instance-not-bound"           // an instance ID
+	portFault     = "intercepted-port-not-allowed" // a rejected port
 )
 
 func isSymptomOfFault(c *finding.Linked, fault string) bool {
@@ -109,9 +128,6 @@ func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
 	observers := lead.Observers.OfKind(inventory.Tunneler)
 	q := &inquiry{c: c, state: state, services: services.Names()}
 	q.routers = lead.Targets.OfKind(inventory.Router).Names()
-	if advised := state.AdvisedServices(); len(q.services) == 0 && len(advised) == 1 {
-		q.services = advised
-	}
 	q.aboutHost = isSymptomOfFault(c, hostsFault) || len(observers) > 0 && len(observers.Without(hosts)) == 0
 	if q.names = inventory.Union(observers, c.Incident.Dialers).Names(); q.aboutHost {
 		q.names = hosts.Names()
@@ -148,7 +164,7 @@ func (q *inquiry) settle() (all []finding.Settlement) {
 		var last *finding.Settlement
 		for _, t := range listTests {
 			if t.cause == cause && rules.RefersTo(steps, cause) && (last == nil || !last.Confirmed) {
-				last = q.run(t)
+				last, q.asked = q.run(t), true
 			}
 		}
 		if last != nil {
@@ -170,10 +186,10 @@ func (q *inquiry) run(t listTest) (result *finding.Settlement) {
 	}
 	for _, service := range services {
 		r := t.ask(q, service)
-		if r.Likely() == logic.Unknown || r.Likely() == logic.Yes && result != nil {
+		if r.Truth == logic.Unknown || r.Truth == logic.Yes && result != nil {
 			continue
 		}
-		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Likely() == logic.No, Fault: t.fault,
+		result = &finding.Settlement{Cause: t.cause, Confirmed: r.Truth == logic.No, Fault: t.fault,
 			Cited: r.Cited, Values: q.values(service, r.about)}
 		if result.Confirmed {
 			q.blamed = append(q.blamed, r.about...)
@@ -208,30 +224,35 @@ func (q *inquiry) values(service string, about []string) map[string]string {
 // maxBlamed is how many identities a sentence names before it counts the rest.
 const maxBlamed = 3
 
-// identities returns those in the output that the questions about a service concern. A log may be named differently
-// from its identity, so without a match they are the service's hosts, or the one client that the user asked about.
-func (q *inquiry) identities(service string) (names []string) {
-	names = generic.Filter(q.names, func(name string) bool {
+// namedIdentities returns the identities that both the logs and the output name.
+func (q *inquiry) namedIdentities(service string) []string {
+	return generic.Filter(q.names, func(name string) bool {
 		return q.state.IdentityHasRouter(name).Truth != logic.Unknown ||
 			q.state.CanDial(name, service).Truth != logic.Unknown
 	})
-	if len(names) > 0 {
-		return names
+}
+
+// identities returns those that the questions about a service concern: the ones that the logs name, or else the
+// service's hosts. mayLackHosts reports that the service may have hosts that the output does not show.
+func (q *inquiry) identities(service string) (names []string, mayLackHosts bool) {
+	if names = q.namedIdentities(service); len(names) > 0 || !q.aboutHost {
+		return names, false
 	}
 	for _, row := range q.state.Advice(service) {
-		fitsRole := q.aboutHost && !row.Dial || !q.aboutHost && (row.Dial || !row.Bind)
-		if q.aboutHost && row.Bind || row.Alone && fitsRole {
+		if row.Bind {
 			names = append(names, row.Identity)
 		}
 	}
-	return names
+	slices.Sort(names)
+	return names, !q.state.HasAllAdvice(service)
 }
 
 // askEach puts a question about each identity. It fails if all of them fail. One host is enough for it to pass, but a
 // client's success says nothing about the other clients.
 func (q *inquiry) askEach(service string, ask func(identity string) evidence.Answer) reply {
 	by := map[logic.Truth]reply{}
-	for _, identity := range q.identities(service) {
+	identities, mayLackHosts := q.identities(service)
+	for _, identity := range identities {
 		a := ask(identity)
 		r := by[a.Truth]
 		r.Truth, r.Cited, r.about = a.Truth, append(r.Cited, a.Cited...), append(r.about, identity)
@@ -239,7 +260,7 @@ func (q *inquiry) askEach(service string, ask func(identity string) evidence.Ans
 	}
 	passed, failed := by[logic.Yes], by[logic.No]
 	switch {
-	case passed.about == nil:
+	case passed.about == nil && !mayLackHosts:
 		return failed
 	case failed.about == nil || q.aboutHost:
 		return passed
@@ -260,7 +281,7 @@ func ofPair(ask func(s *evidence.State, identity, service string) evidence.Answe
 }
 
 func (q *inquiry) hasAnyHost(service string) reply {
-	if !q.aboutHost || len(q.identities(service)) > 0 {
+	if hosts, _ := q.identities(service); !q.aboutHost || len(hosts) > 0 {
 		return reply{}
 	}
 	return reply{q.state.HasBinder(service), q.names}
@@ -292,7 +313,7 @@ func (q *inquiry) hasOnlineRouter(service string) reply {
 	if r := ofPair((*evidence.State).ShareOnlineRouter)(q, service); r.Truth != logic.Unknown {
 		return r
 	}
-	if a := q.state.AnyRouterOnline(); a.Likely() == logic.No && len(q.routers) == 0 {
+	if a := q.state.AnyRouterOnline(); a.Truth == logic.No && len(q.routers) == 0 {
 		return reply{a, q.names}
 	}
 	if len(q.routers) == 1 && q.state.RouterOnline(q.routers[0]).Truth == logic.Yes {
@@ -301,14 +322,48 @@ func (q *inquiry) hasOnlineRouter(service string) reply {
 	return reply{}
 }
 
+// hasHostConfig does not fail for a service with a terminator, whose host may be an application that needs no config.
 func (q *inquiry) hasHostConfig(service string) reply {
-	_, a := q.state.HostConfig(service)
+	a := q.state.HasHostConfig(service)
+	if a.Truth == logic.No && q.state.HasTerminator(service).Truth == logic.Yes {
+		return reply{}
+	}
 	return reply{Answer: a}
 }
 
-func (q *inquiry) allowsInterceptedPorts(service string) reply {
-	a, ports := q.state.AllowsInterceptedPorts(service)
-	return reply{a, ports}
+// allowsRejectedPorts asks only about the ports that the failing lines name for the service.
+func (q *inquiry) allowsRejectedPorts(service string) reply {
+	if q.state.HasHostConfig(service).Truth != logic.Yes {
+		return reply{}
+	}
+	by := map[logic.Truth]reply{}
+	for _, port := range q.rejectedPorts(service) {
+		a := q.state.AllowsPort(service, port)
+		by[a.Truth] = reply{a, append(by[a.Truth].about, strconv.Itoa(port))}
+	}
+	if rejected, ok := by[logic.No]; ok {
+		return rejected
+	}
+	return by[logic.Yes]
+}
+
+// rejectedPorts returns the ports that the hosts of a service rejected during the incident, in order.
+func (q *inquiry) rejectedPorts(service string) []int {
+	text := q.c.Scope.Rules.FaultText(portFault)
+	if text == nil {
+		return nil
+	}
+	ports, since := map[int]bool{}, q.c.From.Add(-event.Nearby)
+	for _, id := range text.Symptoms {
+		for _, m := range q.c.Scope.Of(id) {
+			port, err := strconv.Atoi(m.Capture("rejected-port"))
+			named := q.state.ServiceName(cmp.Or(m.Capture("service"), m.Capture("serviceId")))
+			if err == nil && named == q.state.ServiceName(service) && !m.At.Before(since) {
+				ports[port] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(ports))
 }
 
 func (q *inquiry) hasInstance(service string) reply {

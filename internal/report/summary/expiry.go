@@ -1,0 +1,27 @@
+package summary
+
+import (
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+)
+
+// expiryNotes names the certificates that are due for renewal, in one note for each way to renew them.
+func expiryNotes(r *diagnosis.Result) (notes []string) {
+	const maxNamed = 3
+	var renewals []string
+	files, dir := map[string][]string{}, CommonDir(r)
+	for _, c := range r.Certificates {
+		if c.Renewal == "" {
+			continue
+		}
+		if files[c.Renewal] == nil {
+			renewals = append(renewals, c.Renewal)
+		}
+		name := sourceName(&diagnosis.Source{Name: c.Source}, dir)
+		files[c.Renewal] = append(files[c.Renewal], name+" on "+c.Expires.UTC().Format("2006-01-02 15:04 UTC"))
+	}
+	for _, renewal := range renewals {
+		notes = append(notes, "Expiring soon: "+textutil.AndAtMost(files[renewal], maxNamed, "others")+". "+renewal)
+	}
+	return notes
+}

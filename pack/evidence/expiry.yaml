@@ -1,0 +1,23 @@
+# Notes on certificates that expire soon. The first step follows the names of the files and their dates.
+version: 1
+
+recipes:
+  - id: expiring-controller-certificate
+    title: A controller's certificate expires soon
+    steps:
+      - do: "Renew the controller's certificates; see `zlog rules show recipe-renew-certificates`."
+
+  - id: expiring-router-certificate
+    title: A router's certificate renewal is overdue
+    steps:
+      - do: "Restart the router with `--extend` while it can reach the controller, because its automatic renewal is overdue."
+
+  - id: expiring-ca-certificate
+    title: A CA certificate expires soon
+    steps:
+      - do: "Renew the CA certificate with its existing key and subject, and update the chains and bundles that contain it."
+
+  - id: expiring-other-certificate
+    title: A certificate expires soon
+    steps:
+      - do: "Renew the certificate at its issuer. A router renews only its enrolled certificates, a week before they expire."
