@@ -148,3 +148,14 @@ func TestChecks_ResolvedIncidentKeepsItsCause(t *testing.T) {
 		t.Errorf("%s: %s", d.Label(), d.Headline)
 	}
 }
+
+func TestChecks_LeaderInSessionHasRestarted(t *testing.T) {
+	t.Parallel()
+	const exit = `{"msg":"database restore requires controller restart. exiting...","time":"2026-03-03T10:00:00.000Z"}` + "\n"
+	isDown := func(d diagnosis.Diagnosis) bool { return d.ID == "exited-for-snapshot" }
+	for log, want := range map[string]bool{exit: true, exit + `{"msg":"entering leader state"}` + "\n": false} {
+		if got := slices.ContainsFunc(diagnoseJSON(t, log, "-").Diagnoses, isDown); got != want {
+			t.Errorf("down = %t for\n%s", got, log)
+		}
+	}
+}

@@ -109,7 +109,8 @@ func (f *finder) addStayedDownFact(n *nodes.Node) {
 	if last == nil || last.End == nil || n.Periods.Last().Process != last || !n.Periods.Last().State.IsDown() {
 		return
 	}
-	restarting := n.Matches[len(n.Matches)-1].Effect == effect.ServiceStarted
+	final := n.Matches[len(n.Matches)-1].Effect // an excerpt may have an election without the start before it
+	restarting := final == effect.ServiceStarted || final == effect.BecameLeader
 	if endsLog := n.Last.Sub(last.End.At) <= event.Nearby; endsLog && !restarting {
 		f.set.AddFact("stayed-down", n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID), last.End)
 	}
