@@ -249,7 +249,10 @@ signatures:
       - 'hosted_service[%s] client[%s] failed to compute destination port: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - hosted_service[%s], client[%s] client requested source IP %s is not allowed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.18.11
       - hosted_service[%s] client requested address '%s' is not allowed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-    capture: {service: service, client: client, rejected-port: {field: msg, regex: 'port .?(\b\d+).? is not in'}}
+    capture:
+      service: [service, {field: msg, regex: 'hosted_service\[(.*?)\]'}]
+      client: client
+      rejected-port: {field: msg, regex: 'port \D?(\d+)\D? is not in'}
     meaning: >-
       The hosting tunneler rejected the dial because of its destination address, port, protocol or source address.
     causes:

@@ -168,7 +168,7 @@ network:
       steps:
         - check: Retry {service} from {names}.
         - confirm: If any identity or service still fails, run the policy advisor for that pair.
-          command: ziti edge policy-advisor identities {identity|the identity} {failing-service|the service} -q
+          command: ziti edge policy-advisor identities {failing-identity|the identity} {failing-service|the service} -q
     - id: access-granted-now
       claim: a policy allows {names} to {verb} {service}
       symptoms: [service-withdrawn, dial-not-offered, client-not-offered-service, dial-no-policy,
