@@ -39,7 +39,7 @@ type State struct {
 	byService   map[string][]*Advice
 	configs     map[string][]*ServiceConfig // by service
 	complete    map[listingKey]*listing     // the last such listing
-	ofService   map[string]*listing         // by service: a complete listing that has its terminators, but may have a filter
+	ofService   map[string]*listing         // by service: a complete listing of terminators, perhaps filtered
 	anyRouter   Answer
 }
 

@@ -67,7 +67,8 @@ func (sess *Session) appendEvidenceSources(result *diagnosis.Result, report *evi
 func (sess *Session) listCertificates(report *evidence.Report) (all []diagnosis.Certificate) {
 	for _, e := range report.Expiries {
 		_, renewal := sess.noteText(string(e.Due))
-		all = append(all, diagnosis.Certificate{Source: e.Source, Expires: diagnosis.Time{Time: e.At}, Renewal: renewal})
+		all = append(all,
+			diagnosis.Certificate{Source: e.Source, Expires: diagnosis.Time{Time: e.At}, Renewal: renewal})
 	}
 	slices.SortFunc(all, func(a, b diagnosis.Certificate) int {
 		return cmp.Or(a.Expires.Compare(b.Expires.Time), cmp.Compare(a.Source, b.Source),
