@@ -75,3 +75,16 @@ func TestCrash_SkippedCrashStaysHidden(t *testing.T) {
 		t.Errorf("verdict %s, crashes %+v; want healthy", r.Verdict, r.Crashes)
 	}
 }
+
+func TestCrash_StartThatFailsInTheSameSecondIsNoRecovery(t *testing.T) {
+	t.Parallel()
+	log := ""
+	for minute := range 30 {
+		log += fmt.Sprintf("2026-04-02T08:%02[1]d:00+0000 er1 systemd[1]: Started ziti-router.service - OpenZiti Router.\n"+
+			"2026-04-02T08:%02[1]d:00+0000 er1 (ziti)[7]: ziti-router.service: Failed at step EXEC spawning /opt/ziti: Permission denied\n", minute)
+	}
+	r := resultOfInput(t, log)
+	if current, _ := r.Incidents(); len(current) != 1 {
+		t.Errorf("%d current incidents, want 1", len(current))
+	}
+}

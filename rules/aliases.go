@@ -11,6 +11,11 @@ import (
 // split has several. Any other ID is returned unchanged.
 func (s *Set) CurrentIDs(id string) []string {
 	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
+		for _, fault := range s.FaultTexts() {
+			if len(fault.Aliases) > 0 && fault.Label() == id {
+				return append([]string{id}, fault.Aliases...)
+			}
+		}
 		return []string{id}
 	}
 	var out []string

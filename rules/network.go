@@ -110,6 +110,8 @@ type FaultText struct {
 	Steps            Lazy[[]RemediationStep] `yaml:"steps"`
 
 	pos position
+	// Aliases are the names under which earlier releases reported it. Filters for those still apply.
+	Aliases []string `yaml:"aliases"`
 }
 
 // add merges more, the network section of one rule file, into n. It reports errors to d.

@@ -17,7 +17,6 @@ type PriorFinding struct {
 	Mentions func(string) bool // reports whether the report mentions a node, address or ID
 }
 
-
 // FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order. A condition that
 // refers to the earlier log, such as the same peer, holds if the earlier report mentions the value.
 func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match) {

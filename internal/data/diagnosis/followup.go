@@ -18,8 +18,8 @@ type FollowUpFinding struct {
 	Title  string         `json:"title"`
 	Nodes  []string       `json:"nodes"`
 	Status FollowUpStatus `json:"fate"`
-	Line   *Evidence      `json:"line,omitempty"` // the line that shows the status
-	Wait   string         `json:"wait,omitempty"` // if it is too early to tell, what to wait for
+	Line   *Evidence      `json:"line,omitempty"`  // the line that shows the status
+	Wait   string         `json:"wait,omitempty"`  // if it is too early to tell, what to wait for
 	Basis  string         `json:"basis,omitempty"` // why it is resolved, if no single line shows that
 }
 

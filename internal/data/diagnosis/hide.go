@@ -281,7 +281,7 @@ func (d *Diagnosis) IDLists(allIDs func(id string) []string) [][]string {
 		lists = [][]string{allIDs(d.ID)}
 	}
 	for i := 0; d.Fault != "" && i < len(lists); i++ {
-		lists[i] = append(slices.Clip(lists[i]), d.Fault)
+		lists[i] = append(slices.Clip(lists[i]), allIDs(d.Fault)...)
 	}
 	return lists
 }

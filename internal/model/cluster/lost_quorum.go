@@ -50,15 +50,20 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	if generic.Every(t.Members, t.isSevered) {
 		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 	}
-	// Voters without a log may have a leader among themselves. Without a list, assume the smallest cluster that could.
+	t.IsOneSided = s.mayHaveUnseenLeader()
+	return []*Trouble{t}
+}
+
+// mayHaveUnseenLeader reports whether the voters without a log may have a leader among themselves. Without a list, it
+// assumes the smallest cluster that could.
+func (s *Snapshot) mayHaveUnseenLeader() bool {
 	isUnseen := func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }
 	unseen := len(generic.Filter(s.Members, isUnseen))
 	possible := len(generic.Filter(s.Members, (*Status).MayVote))
 	if !s.Listed && possible == 2 {
 		unseen, possible = unseen+1, 3
 	}
-	t.IsOneSided = unseen >= Quorum(possible)
-	return []*Trouble{t}
+	return unseen >= Quorum(possible)
 }
 
 // commitsWithoutWitness reports whether the voters that the witness of t misses have just committed an entry without

@@ -82,4 +82,3 @@ func hasConnected(spans health.Spans, until time.Time) bool {
 	}
 	return false
 }
-

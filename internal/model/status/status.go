@@ -61,4 +61,3 @@ func lineAt(hist *history.History, node, source string, line int, at time.Time) 
 		Node: node, Source: source, Line: line, Time: logged, Last: logged, At: at, LastAt: at, Count: 1,
 	}
 }
-

@@ -41,7 +41,9 @@ func (d *draft) confirmation() []diagnosis.Step {
 	}
 	maps.Copy(values, d.placeAndPeriod())
 	if len(id.Clients) == 1 {
-		values["client"] = id.Clients[0]
+		if n := d.Finding.Scope.History.Node(id.Clients[0]); n == nil || n.ZitiName != "" { // a file is no client
+			values["client"] = id.Clients[0]
+		}
 	}
 	if len(id.Connections) > 0 {
 		values["from"], values["to"] = id.Connections[0].From, id.Connections[0].To
