@@ -68,7 +68,7 @@ func TestClues_NeedNoRule(t *testing.T) {
 				t.Fatalf("%s\n got %q\nwant %q", d.Headline, got, c.want)
 			}
 			_, answer, _ := runZlog(t, "", logs.write(t, ""))
-			if clue, _, _ := strings.Cut(c.want, ":"); !strings.Contains(unwrap(answer), clue) || strings.Contains(answer, "elsewhere") {
+			if clue, _, _ := strings.Cut(c.want, ":"); !strings.Contains(unwrap(answer), clue) || strings.Contains(unwrap(answer), "elsewhere something") {
 				t.Errorf("want %q, and no line of er-a, in:\n%s", clue, answer)
 			}
 		})

@@ -11,11 +11,6 @@ import (
 // split has several. Any other ID is returned unchanged.
 func (s *Set) CurrentIDs(id string) []string {
 	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
-		for _, fault := range s.FaultTexts() {
-			if len(fault.Aliases) > 0 && fault.Label() == id {
-				return append([]string{id}, fault.Aliases...)
-			}
-		}
 		return []string{id}
 	}
 	var out []string
@@ -35,6 +30,11 @@ func (s *Set) CurrentIDs(id string) []string {
 func (s *Set) AllIDs(id string) []string {
 	if sig := s.byID[id]; sig != nil {
 		return append([]string{id}, sig.Aliases...)
+	}
+	for i := range s.network.Faults {
+		if fault := &s.network.Faults[i]; len(fault.Aliases) > 0 && fault.Label() == id {
+			return append([]string{id}, fault.Aliases...)
+		}
 	}
 	return []string{id}
 }

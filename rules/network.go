@@ -108,10 +108,10 @@ type FaultText struct {
 	ResolvedSummary  string                  `yaml:"resolved-summary"`
 	ResolvedSteps    Lazy[[]RemediationStep] `yaml:",resolved-steps"` // use steps with for: resolved
 	Steps            Lazy[[]RemediationStep] `yaml:"steps"`
-
-	pos position
 	// Aliases are the names under which earlier releases reported it. Filters for those still apply.
 	Aliases []string `yaml:"aliases"`
+
+	pos position
 }
 
 // add merges more, the network section of one rule file, into n. It reports errors to d.

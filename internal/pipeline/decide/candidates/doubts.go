@@ -59,7 +59,8 @@ func isSymptom(s *rules.Set, sig *rules.Signature, m *event.Match, premises map[
 	case m.Level != event.LevelUnknown && m.Level < event.LevelWarning:
 		return false
 	case sig.Severity == diagnosis.Info:
-		return isPremise && m.Level != event.LevelUnknown && len(sig.Harmless) == 0
+		// A diagnosis may use an orderly stop only to tell how long a process ran.
+		return isPremise && m.Level != event.LevelUnknown && len(sig.Harmless) == 0 && !m.InShutdown
 	case sig.IsFinding() && !isPremise:
 		return slices.ContainsFunc(s.HarmlessConditions(sig), func(c rules.HarmlessCondition) bool {
 			return c.Times > 0 && c.In.Duration == 0 || len(c.Without) > 0

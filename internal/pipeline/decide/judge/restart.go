@@ -60,7 +60,8 @@ func (j *judge) isSuccessJustBefore(signatures []string, failure *event.Match) b
 	}
 	return slices.ContainsFunc(signatures, func(id string) bool {
 		return slices.ContainsFunc(j.Of(id), func(m *event.Match) bool {
-			return m.Source == failure.Source && m.LastAt.Equal(failure.LastAt) && lastLine(m) < lastLine(failure)
+			isBefore := m.Source == failure.Source && lastLine(m) < lastLine(failure) || failure.IsInFileAfter(m)
+			return isBefore && m.LastAt.Equal(failure.LastAt)
 		})
 	})
 }
