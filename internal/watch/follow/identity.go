@@ -159,7 +159,7 @@ func (l *Ledger) assign(ds []diagnosis.Diagnosis) assignment {
 			x = l.add(lead.ID)
 			a.owner[lead] = x
 		}
-		x.Last, x.Newest = *lead, p.incident.Newest
+		x.Last, x.Newest, x.logTimeAtEnd = *lead, p.incident.Newest, p.incident.logTimeAtEnd
 	}
 	l.carryOver(a, ds)
 	return a

@@ -52,3 +52,19 @@ func TestLaggingSince(t *testing.T) {
 		}
 	}
 }
+
+func TestLedger_LateLinesOfResolvedOutageDoNotPage(t *testing.T) {
+	resolved := func(from, last int) []diagnosis.Diagnosis {
+		d := diagnosisAt("a", last)
+		d.Status, d.From.Time, d.Last.Time, d.Until.Time = diagnosis.Resolved, at(from), at(last), at(last)
+		return []diagnosis.Diagnosis{d}
+	}
+	const once = "0s open a, 0s resolved a"
+	for from, want := range map[int]string{0: once, 30: once + ", 3s open a, 3s resolved a"} {
+		l := NewLedger()
+		l.logTime = at(60)
+		if got := replay(l, resolved(0, 9), resolved(from, 50)); got != want {
+			t.Errorf("from %d: %q, want %q", from, got, want)
+		}
+	}
+}

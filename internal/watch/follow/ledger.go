@@ -78,6 +78,7 @@ type Incident struct {
 	Affected []string `json:"affected,omitempty"`
 
 	missingSince time.Time
+	logTimeAtEnd time.Time // how far the newest log had got when the incident was resolved
 }
 
 // NewLedger returns an empty Ledger.
@@ -122,7 +123,7 @@ func (l *Ledger) Observe(
 		for _, x := range incidents {
 			x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
 			if why != "" {
-				x.Open = false
+				x.Open, x.logTimeAtEnd = false, l.logTime
 				x.update(d)
 				events = append(events, x.event(Resolved, why, d))
 			}
@@ -274,7 +275,13 @@ func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().For
 // endedAfter reports whether d is over and has no failure since inc was resolved. Its rule and the lines that it quotes
 // can still change.
 func (inc *Incident) endedAfter(d *diagnosis.Diagnosis) bool {
-	return d.Status == diagnosis.Resolved && !d.Last.IsZero() && d.Last.Sub(inc.Last.Until.Time) <= event.Simultaneous
+	if d.Status != diagnosis.Resolved || d.Last.IsZero() {
+		return false
+	}
+	// The late lines of a lagging log can move the end of the same occurrence, which is no news.
+	isSameOccurrence := !d.From.IsZero() && d.From.Before(inc.Last.Until.Time)
+	arrivedLate := isSameOccurrence && !d.Last.After(inc.logTimeAtEnd)
+	return arrivedLate || d.Last.Sub(inc.Last.Until.Time) <= event.Simultaneous
 }
 
 // hasRecurred reports whether d has a newer line for a signature that was already evidence for inc. Lines of other
