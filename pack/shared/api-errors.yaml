@@ -16,8 +16,8 @@ signatures:
       - {after: [cli-login-refused, cli-session-over], within: 1s} # the CLI prints the response after its own error
     retried: {limit: 10m, once: true}
     meaning: >-
-      Every client gets this error, whether it is a tunneler, an SDK application, zrok or the CLI. The controller
-      reports the reason only in its own log.
+      The client's error does not say why authentication failed. The controller reports the reason only in its own
+      log.
     causes:
       - cause: The identity was deleted, disabled or re-enrolled elsewhere.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
