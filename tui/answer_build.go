@@ -245,7 +245,7 @@ func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Se
 			if item.Warning != "" { // above the command, so that scrolling never shows the command alone
 				style := b.m.styles.warning
 				if item.LosesData {
-					style = b.m.styles.critical
+					style = b.m.styles.failure
 				}
 				b.appendWrapped(&u, "   ", "Warning: "+item.Warning, style.Render)
 			}

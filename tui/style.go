@@ -16,7 +16,7 @@ import (
 
 // styles holds the text styles. They use the terminal's 16 colors, so that both light and dark backgrounds work. Color
 // is never the only indicator: a word or symbol always accompanies it. Bold is for the headline and the headings, and
-// for what is critical: a fatal line, or a step that loses data.
+// for the signs of what is critical, such as a fatal line.
 type styles struct {
 	dim, bold, accent, command, good lipgloss.Style
 	cursor, hit                      lipgloss.Style
