@@ -2,6 +2,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"zlog/internal/base/multimatch"
@@ -22,9 +23,7 @@ func (s *Set) Prefilter(
 	enough func(source string) bool,
 	effects ...effect.Effect,
 ) func(source string, block []byte, marks []event.Mark) []event.Mark {
-	var finder *multimatch.BlockFinder
-	var all []event.Mark
-	var once sync.Once // builds finder and all on first use
+	prefilter := s.prefilterFor(alarms)
 	scratch := sync.Pool{New: func() any { return new([]multimatch.Hit) }}
 	limited := make([]bool, len(s.alternatives)) // by alternative: it has one of the effects
 	for i, w := range s.alternatives {
@@ -32,7 +31,7 @@ func (s *Set) Prefilter(
 	}
 	const parts = multimatch.ScanParts // bucketed by part, marks come out nearly in block order
 	return func(source string, block []byte, marks []event.Mark) []event.Mark {
-		once.Do(func() { finder, all = s.newPrefilter(alarms) })
+		finder, all := prefilter()
 		saturated := enough != nil && enough(source)
 		hits := scratch.Get().(*[]multimatch.Hit)
 		defer scratch.Put(hits)
@@ -57,6 +56,14 @@ func (s *Set) Prefilter(
 		}
 		return marks
 	}
+}
+
+// prefilterFor returns a function that calls newPrefilter once for each list of alarms. Building a finder takes longer
+// than analyzing a short log, and one Set may serve many analyses.
+func (s *Set) prefilterFor(alarms []string) func() (*multimatch.BlockFinder, []event.Mark) {
+	build := sync.OnceValues(func() (*multimatch.BlockFinder, []event.Mark) { return s.newPrefilter(alarms) })
+	shared, _ := s.prefilters.LoadOrStore(strings.Join(alarms, "\n"), build)
+	return shared.(func() (*multimatch.BlockFinder, []event.Mark))
 }
 
 // newPrefilter returns a finder for the signatures' literals and for alarms, and the mark for each of them.
