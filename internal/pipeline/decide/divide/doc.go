@@ -3,6 +3,7 @@
 // each from one list:
 //
 //   - In time. Before package link groups anything, a Cutter cuts each candidate into failures (failures.go).
+//     Afterward, it cuts off the failed dials that outlast the cause of their group (overrun.go).
 //   - By subject. Once the incidents are known, Subjects returns the parts that have their own services, routers or
 //     members (subjects.go), with the lines of each (lines.go). Package decide then judges and links those again.
 //

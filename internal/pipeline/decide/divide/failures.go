@@ -1,7 +1,6 @@
 package divide
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 	"time"
@@ -19,7 +18,8 @@ type respite struct{ from, until time.Time }
 
 // A Cutter cuts the candidates of one cluster into failures.
 type Cutter struct {
-	End time.Time // of the logs
+	End   time.Time // of the logs
+	Dials *dial.Conclusions
 	// Characterize sets the nodes and the error of a new failure, given its lines and occurrences.
 	Characterize func(*finding.Failure)
 }
@@ -112,18 +112,6 @@ func (cut Cutter) splitAt(f *finding.Failure, attempts []time.Time, r respite) (
 		return nil, nil
 	}
 	return cut.splitBetween(f, attempts[i-1], attempts[i])
-}
-
-// After returns the parts of f up to a time and after it. Either may be nil.
-func (cut Cutter) After(f *finding.Failure, at time.Time) (before, after *finding.Failure) {
-	attempts := health.Attempts(f.Lines)
-	i := sort.Search(len(attempts), func(i int) bool { return attempts[i].After(at) })
-	if i == 0 {
-		return nil, f
-	} else if i < len(attempts) {
-		before, after = cut.splitBetween(f, attempts[i-1], attempts[i])
-	}
-	return cmp.Or(before, f), after
 }
 
 // splitBetween returns the parts of f up to one of its attempts and from the next, or nil if it has no two such parts.

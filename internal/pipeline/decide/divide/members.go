@@ -74,7 +74,8 @@ func recoveredSubjects(c *finding.Linked) []Subject {
 }
 
 // linesDuring returns the facts that report some troubles of c, and the warnings and errors during them. It includes
-// the facts of the rules that c includes, such as the crash behind a loss of quorum.
+// the facts of the rules that c includes, such as the crash behind a loss of quorum. Unlike assignLines, it goes by
+// time alone, because trouble in a cluster can affect every node and service.
 func linesDuring(c *finding.Linked, troubles []*cluster.Trouble) []*event.Match {
 	s := c.Scope
 	lines := failureLines(s)

@@ -14,47 +14,80 @@ import (
 	"zlog/rules"
 )
 
-// byPhase divides the incidents in which one outage of a service follows another, and removes them from d.whole.
-func (d *division) byPhase() []Subject {
-	var phases []dial.Outage
-	var whole []*finding.Incident
-	for _, inc := range d.whole {
-		own := d.phasesOf(inc)
-		if len(own) < 2 {
-			whole = append(whole, inc)
-			continue
-		}
-		for _, o := range own {
-			isSame := func(p dial.Outage) bool { return p.Overlaps(o) && textutil.Intersect(p.Services, o.Services) }
-			if !slices.ContainsFunc(phases, isSame) {
-				phases = append(phases, o)
-			}
-		}
-		if len(phases) > maxSubjects {
-			return nil
-		}
-	}
-	if !isDivisible(len(phases)) {
-		return nil
-	}
-	d.whole = whole
-	slices.SortStableFunc(phases, func(a, b dial.Outage) int { return a.Last.Compare(b.Last) })
-	return d.subjectsOf(phases)
+// A chain is some incidents that share outages. They are divided together, so that they agree on the lines of each.
+type chain struct {
+	incidents []*finding.Incident
+	outages   []dial.Outage
 }
 
-// phasesOf returns the outages within inc, if one follows another or begins with the loss of a node of its own.
-func (d *division) phasesOf(inc *finding.Incident) (phases []dial.Outage) {
-	if inc.Schedule != nil || inc.Lead().Displaced {
-		return nil
+// has reports whether o is among the last outages of c. A longer chain is never divided.
+func (c *chain) has(o dial.Outage) bool {
+	return slices.ContainsFunc(c.outages[max(len(c.outages)-maxSubjects, 0):], func(p dial.Outage) bool {
+		return p.Overlaps(o) && textutil.Intersect(p.Services, o.Services)
+	})
+}
+
+// byOutage divides the incidents that have several outages of services, in a row or at once, and removes them from
+// d.whole.
+func (d *division) byOutage() (all []Subject) {
+	divided := map[*finding.Incident]bool{}
+	for _, c := range d.chains() {
+		if !isDivisible(len(c.outages)) {
+			continue
+		}
+		for _, inc := range c.incidents {
+			divided[inc] = true
+		}
+		slices.SortStableFunc(c.outages, func(a, b dial.Outage) int { return a.Last.Compare(b.Last) })
+		all = append(all, d.subjectsOf(c.outages)...)
 	}
+	d.whole = slices.DeleteFunc(d.whole, func(inc *finding.Incident) bool { return divided[inc] })
+	return all
+}
+
+// chains returns the chains of the incidents that have more than one outage.
+func (d *division) chains() (all []*chain) {
+	deeper := generic.Filter(d.whole, func(inc *finding.Incident) bool { return !isAboutServices(inc) })
+	byStart := func(a, b *finding.Incident) int { return a.From.Compare(b.From.Time) }
+	last := &chain{}
+	for _, inc := range slices.SortedStableFunc(slices.Values(d.whole), byStart) {
+		outages := d.outagesIn(inc, deeper)
+		if len(outages) < 2 {
+			continue
+		}
+		if !slices.ContainsFunc(outages, last.has) {
+			last = &chain{}
+			all = append(all, last)
+		}
+		last.incidents = append(last.incidents, inc)
+		last.outages = append(last.outages, slices.DeleteFunc(outages, last.has)...)
+	}
+	return all
+}
+
+// outagesIn returns the outages into which inc may be divided. A fault in the network reaches each service in its own
+// time, so its incident is divided only where one outage follows another or begins with the loss of a node.
+func (d *division) outagesIn(inc *finding.Incident, deeper []*finding.Incident) []dial.Outage {
 	services, end := inc.Services.Names(), inc.Last.Time
 	if inc.Status != diagnosis.Resolved { // the outage that follows may show that it is over
 		end = end.Add(event.Related)
 	}
-	if !d.Dials.HasBoundary(services, inc.From.Time, end) {
+	hasPhases := inc.Schedule == nil && !inc.Lead().Displaced && d.Dials.HasBoundary(services, inc.From.Time, end)
+	if !hasPhases && !isAboutServices(inc) {
 		return nil
 	}
-	for _, o := range d.Dials.SeparateOutages(inc.From.Time, end) {
+	outages := d.Dials.SeparateOutages(inc.From.Time, end)
+	if hasPhases {
+		if phases := phasesOf(services, outages); len(phases) > 1 || !isAboutServices(inc) {
+			return phases
+		}
+	}
+	return generic.Filter(outages, func(o dial.Outage) bool { return belongsTo(o, inc, deeper) })
+}
+
+// phasesOf returns the outages of some services, with those of one fault in the network joined.
+func phasesOf(services []string, outages []dial.Outage) (phases []dial.Outage) {
+	for _, o := range outages {
 		if !textutil.Intersect(services, o.Services) {
 			continue
 		}
@@ -67,8 +100,7 @@ func (d *division) phasesOf(inc *finding.Incident) (phases []dial.Outage) {
 	return phases
 }
 
-// isSameNetworkFault reports whether o is part of a phase. One fault in the network reaches each service in its own
-// time.
+// isSameNetworkFault reports whether o is part of a phase.
 func isSameNetworkFault(phase, o dial.Outage) bool {
 	if phase.AtBackend || o.AtBackend {
 		return false
@@ -79,23 +111,6 @@ func isSameNetworkFault(phase, o dial.Outage) bool {
 		return false
 	}
 	return phase.Overlaps(o) || phase.From.Sub(o.From).Abs() <= dial.MinRecovery
-}
-
-// byService divides the incidents in which several services fail at once, for independent causes.
-func (d *division) byService() (all []Subject) {
-	deeper := generic.Filter(d.whole, func(inc *finding.Incident) bool { return !isAboutServices(inc) })
-	for _, inc := range generic.Filter(d.whole, isAboutServices) {
-		outages := generic.Filter(d.Dials.SeparateOutages(inc.From.Time, inc.Last.Time),
-			func(o dial.Outage) bool { return belongsTo(o, inc, deeper) })
-		if !isDivisible(len(outages)) {
-			continue
-		}
-		// The largest comes last, and so keeps the lines that name no service.
-		slices.SortStableFunc(outages, func(a, b dial.Outage) int { return len(b.Failures) - len(a.Failures) })
-		slices.Reverse(outages)
-		all = append(all, d.subjectsOf(outages)...)
-	}
-	return all
 }
 
 // isAboutServices reports whether an incident begins at a service, and not at a node that services depend on.

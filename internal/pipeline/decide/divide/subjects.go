@@ -24,7 +24,7 @@ type Subject struct {
 type division struct {
 	*finding.Scope
 	found []*finding.Linked
-	whole []*finding.Incident // those that have not been divided into phases
+	whole []*finding.Incident // those that have not been divided into outages
 }
 
 // finders return the subjects of a cluster. Of the parts of an incident, they leave the last to the rest of the
@@ -35,15 +35,14 @@ var finders = []func(*division) []Subject{
 	// ctrl2 and ctrl3 crash, and only ctrl2 comes back.
 	(*division).byRecoveredMembers,
 	// A host is stopped at 09:00 and started at 09:30, and from then on its backend refuses every dial.
-	(*division).byPhase,
+	// Or the backends of wiki and crm refuse connections at the same time.
+	(*division).byOutage,
 	// A laptop's dials get no answer until 09:05, and from then on the host rejects them.
 	(*division).byEndedError,
 	// wiki has no terminators from 09:00, and the laptop that dials it goes offline at 09:04.
 	(*division).byAnsweredDials,
 	// er1 refuses connections from 09:00, and er2 from 09:40.
 	(*division).byRouter,
-	// The backends of wiki and crm refuse connections at the same time.
-	(*division).byService,
 }
 
 // Subjects returns the outages that the findings of a cluster have merged with an unrelated outage.
@@ -70,7 +69,7 @@ func isDivisible(parts int) bool { return parts >= 2 && parts <= maxSubjects }
 
 // RepeatsFault reports whether two subjects of a cluster have the same fault in the same place without a break. They
 // were then divided by mistake, as at a futile restart, or when only some services were dialed between a fault and its
-// relapse.
+// relapse. Only the second pass can show that, because package link finds the fault of each part.
 func RepeatsFault(found []*finding.Linked) bool {
 	placed := generic.Filter(found, func(c *finding.Linked) bool {
 		return c.Incident != nil && c.Incident.Fault != nil && len(c.Incident.Fault.Place) > 0

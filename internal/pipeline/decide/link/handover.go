@@ -2,74 +2,32 @@ package link
 
 import (
 	"slices"
-	"time"
 
-	"zlog/internal/base/generic"
-	"zlog/internal/data/diagnosis"
-	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
 )
 
-// handOver moves to another incident the failed dials that outlast the cause of their own. A message such as "dial
-// failed" is the same for every cause, so one failure can span two faults.
-//
-//	backend refuses   ├────────┤
-//	dial failed       ├────────┼──────────┤
-//	router is down          ├─────────────┤
+// handOver moves the failed dials that outlast the cause of their own incident to another that was then under way.
 func (n *network) handOver(groups []*group) []*group {
 	for i, g := range groups {
-		end := n.endOfCause(g)
-		if end.IsZero() || g.last.Sub(end) <= together {
-			continue
-		}
-		kept := slices.Clone(g.Members[:1])
-		for _, f := range g.Members[1:] {
-			heir := slices.IndexFunc(groups, func(o *group) bool {
-				return o != g && !o.Lead().Vague && !o.start.After(f.Last) && f.Last.Sub(o.end()) <= together
+		kept, isCut := slices.Clone(g.Members), false
+		for _, o := range n.cutter().AtEndOfCause(&g.Incident, g.last) {
+			last := o.Whole.Last
+			heir := slices.IndexFunc(groups, func(h *group) bool {
+				wasUnderWay := !h.start.After(last) && last.Sub(h.end()) <= together
+				return h != g && !h.Lead().Vague && wasUnderWay
 			})
-			if !passesErrorOn(f) || f.Last.Sub(end) <= together || heir < 0 {
-				kept = append(kept, f)
+			if heir < 0 {
 				continue
 			}
-			before, after := n.cutter().After(f, end)
-			if before != nil {
-				kept = append(kept, before)
-			}
-			if after != nil {
-				groups[heir] = newGroup(append(slices.Clone(groups[heir].Members), after)...)
-			}
+			groups[heir] = newGroup(append(slices.Clone(groups[heir].Members), o.After)...)
+			kept[slices.Index(kept, o.Whole)], isCut = o.Before, true
 		}
-		groups[i] = newGroup(kept...)
+		if isCut {
+			groups[i] = newGroup(slices.DeleteFunc(kept, func(f *finding.Failure) bool { return f == nil })...)
+		}
 	}
 	return groups
-}
-
-// passesErrorOn reports whether f only says that dials failed, as they do for any cause.
-func passesErrorOn(f *finding.Failure) bool {
-	return f.Of.Kind == finding.Signature && !f.Own && (f.Layer == rules.DialLayer || f.Vague && f.OnDemand)
-}
-
-// endOfCause returns when the failures of g that say more than that dials failed were over, or the zero time if the
-// logs do not show that.
-func (n *network) endOfCause(g *group) (end time.Time) {
-	lead := g.Lead()
-	if lead.Displaced || passesErrorOn(lead) {
-		return end
-	}
-	for _, f := range generic.Filter(g.Members, func(f *finding.Failure) bool { return !passesErrorOn(f) }) {
-		last := f.LastOccurrence()
-		end = event.Later(end, last.End())
-	}
-	services := lead.Targets.OfKind(inventory.Service).Names()
-	workedAgain := lead.OnDemand && len(services) > 0 && generic.Every(services, func(service string) bool {
-		return !n.Dials.RecoveryOf(service, lead.Start, lead.Last).Dialed.IsZero()
-	})
-	if !workedAgain && lead.LastOccurrence().Status != diagnosis.Resolved {
-		return time.Time{}
-	}
-	return end
 }
 
 // dropBystanders removes from the impact of each incident the services that another one accounts for, and whose hosts
