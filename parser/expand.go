@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/bmatcuk/doublestar/v4"
 )
@@ -22,9 +23,8 @@ import (
 // directory is searched recursively for files that look like logs; symlinks to directories are not followed. Each
 // unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
-	here, _ := os.Getwd()
 	x := &pathExpander{
-		workDir:      here,
+		workDir:      sync.OnceValues(os.Getwd),
 		stdin:        stdin,
 		limit:        lim.withDefaults(DefaultLimits()),
 		seen:         map[string]bool{},
@@ -59,9 +59,9 @@ type pathExpander struct {
 	limit        Limits
 	seen         map[string]bool
 	resolvedDirs map[string]string // cache of directory paths with symlinks resolved
-	workDir      string            // the working directory
-	head         []byte            // buffer for the first bytes of a file
-	cachedBytes  int               // total size of the cached small files
+	workDir      func() (string, error)
+	head         []byte // buffer for the first bytes of a file
+	cachedBytes  int    // total size of the cached small files
 	sources      []*Source
 	errs         []error
 }
@@ -265,7 +265,8 @@ func (e *pathExpander) add(s *Source, place string) {
 // canonicalPath returns the absolute form of path, with symlinks resolved.
 func (e *pathExpander) canonicalPath(path string) string {
 	if !filepath.IsAbs(path) {
-		path = filepath.Join(e.workDir, path)
+		here, _ := e.workDir()
+		path = filepath.Join(here, path)
 	}
 	return e.resolveSymlinks(filepath.Clean(path))
 }

@@ -20,7 +20,8 @@ const maxJSONValueBytes = 64 << 20
 // isJSONList reports whether the input is JSON with other than one record per line: an array, a multi-line object,
 // several objects on one line, or an object that contains a list of records.
 func isJSONList(head []byte) bool {
-	if trailingObjectStart().Match(head) {
+	endsLineWithBrace := bytes.Contains(head, []byte("{\n")) || bytes.Contains(head, []byte("{\r\n"))
+	if endsLineWithBrace && trailingObjectStart().Match(head) {
 		return true
 	}
 	text := bytes.TrimLeft(head, " \t\r\n")

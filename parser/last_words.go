@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -31,9 +32,14 @@ const fatalSignals = `Killed|Aborted|Abort trap|Segmentation fault|Bus error|Ill
 
 // isShellReport reports whether p matches shellReport. It rejects most lines without running the pattern.
 func isShellReport(p []byte) bool {
-	mayMatch := strings.IndexByte("KASBI[z", p[0]) >= 0 || bytes.Contains(p, []byte(": line "))
+	word, rest, _ := bytes.Cut(bytes.TrimRight(p, "\t\r\n"), []byte(" "))
+	mayMatch := p[0] == '[' || bytes.HasPrefix(rest, []byte("line ")) ||
+		slices.Contains(shellWords, string(bytes.TrimSuffix(word, []byte(":"))))
 	return mayMatch && shellReport().Match(p)
 }
+
+// shellWords includes the first word of every shellReport that begins with neither a job number nor a script.
+var shellWords = strings.Fields("zsh " + strings.ReplaceAll(fatalSignals, "|", " "))
 
 // isLastWords reports whether p is the error with which a command exits, or the message of an abort. Such a line is not
 // a log record, but neither is it the rest of the record before it.

@@ -2,6 +2,7 @@ package describe
 
 import (
 	"slices"
+	"sync"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -17,6 +18,8 @@ import (
 type question struct {
 	*finding.Linked
 	hosts []string
+	// serverAccepted searches every dial of the network, so the causes of a finding share its result.
+	serverAccepted func() (fromAny, fromOther bool)
 }
 
 // A test says when the logs confirm a shared cause, and when they refute it. Either may be nil.
@@ -38,9 +41,10 @@ var tests = map[rules.SharedCause]test{
 
 // sharedCauses returns what the output of the ziti CLI, or else the history, shows about each shared cause of c.
 func sharedCauses(c *finding.Linked) func(rules.SharedCause, []string) logic.Truth {
+	serverAccepted := sync.OnceValues(func() (bool, bool) { return serverAccepted(c) })
 	return func(cause rules.SharedCause, hosts []string) logic.Truth {
 		listed := slices.IndexFunc(c.Settled, func(s finding.Settlement) bool { return s.Cause == cause })
-		switch t, q := tests[cause], (question{c, hosts}); {
+		switch t, q := tests[cause], (question{c, hosts, serverAccepted}); {
 		case listed >= 0 && c.Settled[listed].Confirmed:
 			return logic.Yes
 		case listed >= 0:
@@ -148,9 +152,9 @@ func (q question) doOtherHostsSucceed() bool {
 	return fromOther
 }
 
-func (q question) serverAccepted() (fromAny, fromOther bool) {
-	if inc := q.Incident; inc != nil {
-		return q.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time)
+func serverAccepted(c *finding.Linked) (fromAny, fromOther bool) {
+	if inc := c.Incident; inc != nil {
+		return c.Scope.Dials.ServerAccepted(inc.Services.Names(), inc.From.Time, inc.Last.Time)
 	}
 	return false, false
 }
