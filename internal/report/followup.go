@@ -83,6 +83,9 @@ func followUpHeadline(all []diagnosis.FollowUpFinding) (mark summary.Status, hea
 // followUpFinding writes one finding and the log line that shows its current status.
 func (t *textReport) followUpFinding(clock summary.Clock, mark span, label string, x *diagnosis.FollowUpFinding) {
 	title := label + ": " + x.Title
+	if x.Status == diagnosis.Fixed { // the earlier headline describes a state that no longer holds
+		title = label + `: the earlier finding "` + x.Title + `"`
+	}
 	isNamed := func(node string) bool { return node == diagnosis.ThisNode || namesNode(x.Title, node) }
 	// The witnesses of a fault are many, and their logs may be missing now, so only a single node is worth naming.
 	if len(x.Nodes) == 1 && !slices.ContainsFunc(x.Nodes, isNamed) &&
