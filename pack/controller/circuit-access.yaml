@@ -88,13 +88,6 @@ signatures:
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
         for: not tunnel-create
         risky: true
-      - repair: >-
-          If you do not restrict services by router, allow all services on all routers. Service policies still control
-          access.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
-        warning: this removes every existing restriction of a service to specific routers.
-        for: not tunnel-create
-        risky: true
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
