@@ -172,3 +172,22 @@ func TestPackOrder_MoveAsksAnotherMemberAndReachesItsAgent(t *testing.T) {
 		}
 	}
 }
+
+func TestPackOrder_LastResortIsOnlyInTheFullProcedure(t *testing.T) {
+	t.Parallel()
+	pointer, seen := regexp.MustCompile(`the full procedure`), 0
+	for _, p := range packProcedures(t) {
+		if !slices.ContainsFunc(p.steps, diagnosis.Step.IsLastResort) {
+			continue
+		}
+		seen++
+		r := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{ID: p.id, Title: p.id, Remediation: p.steps}}}
+		next := summary.ForFinding(r, &r.Diagnoses[0]).NextSteps()
+		if indexStep(p.steps, destroys) < 0 || indexStep(next, destroys) >= 0 || indexStep(next, pointer) < 0 {
+			t.Errorf("%s: the answer must refer to the reset without showing it: %v", p.id, next)
+		}
+	}
+	if seen == 0 {
+		t.Error("no rule has a last resort")
+	}
+}

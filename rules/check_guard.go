@@ -64,6 +64,9 @@ func (c *checker) checkStepConditions(p position, id string, steps []Remediation
 		if step.If != nil && len(step.If.State) > 0 {
 			c.fail(p, id, "if: state is for causes; in a step, write for: %s", step.If.State[0])
 		}
+		if step.LastResort != "" && step.Recipe != "" {
+			c.fail(p, id, "last-resort is for a single step; write command: zlog rules show %s", step.Recipe)
+		}
 		hasCause := slices.ContainsFunc(step.For, func(entry string) bool { return !strings.HasPrefix(entry, "not ") })
 		if risk := c.unmarkedRisk(p, id, &step); risk != "" {
 			c.fail(p, id, "the step %q %s; mark it with risky: true", Shorten(step.Do+step.Recipe, maxQuotedStep), risk)

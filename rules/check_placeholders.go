@@ -95,7 +95,8 @@ func diagnosisTexts(dg *Diagnosis) []string {
 func stepTexts(steps []RemediationStep) []string {
 	var texts []string
 	for _, st := range steps {
-		texts = slices.Concat(texts, []string{st.Do, st.Command, st.RunOn, st.Warning, st.Member}, st.With.values())
+		texts = append(texts, st.Do, st.Command, st.RunOn, st.Warning, st.Member, st.LastResort)
+		texts = append(texts, st.With.values()...)
 	}
 	return texts
 }

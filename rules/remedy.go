@@ -104,6 +104,9 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 					t.Purpose != diagnosis.ToRestore,
 				AsksList: t.asksForList(),
 			})
+			if t.LastResort != "" {
+				out[len(out)-1].Summary = open.prefixWithConditions(t.LastResort)
+			}
 			continue
 		}
 		if r.Once && used[r.ID] {

@@ -27,6 +27,8 @@ type RemediationStep struct {
 	For    []string `yaml:"for" json:",omitempty"`   // the causes that it is for: "a", "a or b", "not a"
 	Risky  bool     `yaml:"risky" json:",omitempty"` // it widens access, grants privileges or deletes something
 	Causes []Cause  `yaml:"-" json:",omitempty"`     // the rule's own causes in For; see bindCauses
+	// LastResort is what the default answer says in place of a step that only the full procedure should have.
+	LastResort string `yaml:"last-resort" json:",omitempty"`
 	// Translated is set if For comes from former keys; see keepsPlace.
 	Translated bool `yaml:"-" json:",omitempty"`
 

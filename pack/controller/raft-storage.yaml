@@ -108,6 +108,7 @@ signatures:
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+        last-resort: If `raft.db` is corrupt, continue with the full procedure.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -145,6 +146,7 @@ signatures:
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+        last-resort: If `raft.db` is corrupt, continue with the full procedure.
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'

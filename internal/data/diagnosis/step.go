@@ -25,7 +25,7 @@ type Step struct {
 	RunOn    RunOn  `json:"-"` // the parts of Machine; see SetRunOn
 	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
 	ReadOnly bool   `json:"-"` // its command only looks
-	// What a summary shows in place of the whole recipe: an instruction and a warning. Both may be empty.
+	// What a summary shows in place of a whole recipe or a last resort: an instruction and a warning, if any.
 	Summary, Risk string `json:"-"`
 	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
 	Setup         bool   `json:"-"` // it is from a recipe that is marked once
@@ -178,3 +178,6 @@ func (s Step) Paste() string {
 	}
 	return ": '" + note + "'\n" + s.Command
 }
+
+// IsLastResort reports whether only the full procedure has the step, while a summary refers to it.
+func (s Step) IsLastResort() bool { return s.Recipe == nil && s.Summary != "" }

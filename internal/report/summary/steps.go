@@ -15,7 +15,7 @@ const maxInlineSteps = 2
 const longPlan = 3
 
 // NextSteps returns the steps of the default answer: every check, repair and confirmation. A long plan omits only
-// prevention, and the investigations on which no later step depends.
+// prevention, and the investigations on which no later step depends. A last resort is only referred to.
 func (a *Answer) NextSteps() (steps []diagnosis.Step) {
 	length := 0
 	for i, st := range a.Steps {
@@ -24,6 +24,9 @@ func (a *Answer) NextSteps() (steps []diagnosis.Step) {
 		}
 		if st.Purpose != diagnosis.ToRestore {
 			length += max(1, st.Collapsed)
+		}
+		if st.IsLastResort() {
+			st = diagnosis.Step{Do: st.Summary, Summary: st.Summary, Versions: st.Versions, Purpose: st.Purpose}
 		}
 		steps = append(steps, st)
 	}
@@ -48,7 +51,7 @@ func (a *Answer) Plan() (next, rest []Section) {
 	d, steps := a.Finding, a.NextSteps()
 	further := Section{Kind: KindSteps, Title: "Full procedure", Label: "Procedure step"}
 	further.Items = StepItems(d.Remediation)
-	if !slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Collapsed > 0 }) {
+	if !slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Collapsed > 0 || s.IsLastResort() }) {
 		shown := StepItems(steps)
 		further.Title, further.Label = "Optional steps", "Optional step"
 		further.Items = slices.DeleteFunc(further.Items, func(item Item) bool { return slices.Contains(shown, item) })
