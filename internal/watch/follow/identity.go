@@ -25,11 +25,12 @@ func resemblance(was, d *diagnosis.Diagnosis) int {
 	before, now := was.Identity(), d.Identity()
 	samePlace := textutil.Intersect(before.Places, now.Places)
 	// Subjects that differ from the start are one: the blame has moved, or a service's name has become known.
+	sameStart := apart <= event.Simultaneous || apart <= event.Related && shareLine(was, d)
 	if len(before.Places) > 0 && len(now.Places) > 0 {
 		if !samePlace && apart > event.Related {
 			return 0
 		}
-	} else if before.Differs(now) && apart > event.Simultaneous {
+	} else if before.Differs(now) && !sameStart {
 		return 0
 	}
 	sameRule := was.ID == d.ID
@@ -50,12 +51,8 @@ func resemblance(was, d *diagnosis.Diagnosis) int {
 // fails, or the finding began with or during it and has one of its subjects, consequences or lines.
 func succeeds(was, d *diagnosis.Diagnosis) bool {
 	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
-	sameLine := slices.ContainsFunc(was.Evidence, func(old diagnosis.Evidence) bool {
-		return slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
-			return e.Text != "" && e.Text == old.Text && e.Time.Equal(old.Time.Time)
-		})
-	})
-	related := was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed || sameLine
+	related := was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed ||
+		shareLine(was, d)
 	beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
 	includesIt := d.From.Before(was.From.Time) && d.Last.After(was.From.Time) // it is a relapse
 	stillFails := was.Status == diagnosis.Ongoing && d.Status == diagnosis.Ongoing
@@ -63,6 +60,14 @@ func succeeds(was, d *diagnosis.Diagnosis) bool {
 		return d.Alarming()
 	}
 	return related && d.Alarming() && (beganWithin || d.From.Sub(was.From.Time).Abs() <= event.Related)
+}
+
+func shareLine(a, b *diagnosis.Diagnosis) bool {
+	return slices.ContainsFunc(a.Evidence, func(x diagnosis.Evidence) bool {
+		return slices.ContainsFunc(b.Evidence, func(y diagnosis.Evidence) bool {
+			return x.Text != "" && x.Text == y.Text && x.Time.Equal(y.Time.Time)
+		})
+	})
 }
 
 func shareService(a, b *diagnosis.Diagnosis) bool {

@@ -40,6 +40,11 @@ func TestLedger_OneOutageIsOneAlert(t *testing.T) {
 	ended := over(first, 900)
 	mild, worse := first, failing("b", "crm", 0)
 	mild.Severity, mild.Place, worse.Place = diagnosis.Warning, []string{"er1"}, []string{"er1"}
+	byID, byName := failing("a", "7SgWQ0tOD", 20), first
+	byID.Evidence = []diagnosis.Evidence{{Text: "service 7SgWQ0tOD has no terminators", Time: byID.From}}
+	byName.Evidence = byID.Evidence
+	tail := over(first, 930)
+	tail.Evidence = []diagnosis.Evidence{{Time: tail.Last}}
 	const once, twice = "0s open a, 3s update a, 9s resolved a", "0s open a, 3s resolved a, 3s open b"
 	type all = [][]diagnosis.Diagnosis
 	for name, c := range map[string]struct {
@@ -47,13 +52,32 @@ func TestLedger_OneOutageIsOneAlert(t *testing.T) {
 		want        string
 	}{
 		"the fault shows more effects":  {all{{mild}, {worse}, {worse}, {over(worse, 900)}}, once},
+		"the service's name is learned": {all{{byID}, {byName}, {byName}, {over(byName, 900)}}, once},
 		"another rule dates it later":   {all{{first}, {next}, {next}, {over(next, 1800)}}, once},
 		"another cause takes over":      {all{{first}, {ended, next}, {ended, next}, {ended, over(next, 1800)}}, once},
+		"the last dials fail late":      {all{{first}, {ended}, {tail}}, "0s open a, 3s resolved a"},
 		"the service worked in between": {all{{first}, {over(first, 600), next}}, twice},
 		"another service fails next":    {all{{first}, {ended, failing("b", "wiki", 900)}}, twice},
 	} {
 		if got := replay(NewLedger(), c.evaluations...); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestLedger_StopEndsWithItsRestart(t *testing.T) {
+	down := backendDown("down", "crm", 0)
+	down.Status, down.Last.Time = diagnosis.Ongoing, at(300)
+	down.Evidence = []diagnosis.Evidence{{Text: "shutting down", Time: down.From}}
+	for started, want := range map[int]bool{900: true, 3: false} { // the failures outlasted the latter
+		until := diagnosis.Time{Time: at(started)}
+		restart := diagnosis.Diagnosis{ID: "restart", Role: diagnosis.Transient, Evidence: down.Evidence}
+		restart.Occurrences = []diagnosis.Occurrence{{}}
+		o := &restart.Occurrences[0]
+		o.Status, o.From, o.Last, o.Until = diagnosis.Resolved, down.From, until, until
+		got := replay(NewLedger(), []diagnosis.Diagnosis{down}, []diagnosis.Diagnosis{restart})
+		if strings.Contains(got, "3s resolved down") != want {
+			t.Errorf("started after %ds: %q", started, got)
 		}
 	}
 }

@@ -133,6 +133,10 @@ func (l *Ledger) Observe(
 		if present[x] {
 			continue
 		}
+		if o := x.asRestart(ds); o != nil { // no lagging log can disprove it
+			events = append(events, x.endWith(o))
+			continue
+		}
 		if x.missingSince.IsZero() {
 			x.missingSince = now
 		}
@@ -258,16 +262,38 @@ func (inc *Incident) event(kind, why string, d *diagnosis.Diagnosis) Event {
 // retract closes an incident that no finding reports. It may have become an earlier occurrence of one that reports
 // another subject.
 func (inc *Incident) retract(ds []diagnosis.Diagnosis) Event {
-	inc.Open = false
 	for i := range ds {
 		o := ds[i].OccurrenceAt(inc.Last.From.Time)
 		if o != nil && o.Status == diagnosis.Resolved && o.From.Sub(inc.Last.From.Time).Abs() <= event.Nearby &&
 			ds[i].Alarming() && ds[i].Layer == inc.Last.Layer {
-			inc.Last.Status, inc.Last.Last, inc.Last.Until = o.Status, o.Last, o.Until
-			return inc.event(Resolved, recoveredAt(o.Until), &inc.Last)
+			return inc.endWith(o)
 		}
 	}
+	inc.Open = false
 	return inc.event(Resolved, "no longer supported by the logs", &inc.Last)
+}
+
+// asRestart returns the routine event that an incident has turned out to be, or nil. A node that was stopped in an
+// orderly way is down only until it starts: from then on, the same shutdown line begins a planned restart.
+func (inc *Incident) asRestart(ds []diagnosis.Diagnosis) *diagnosis.Occurrence {
+	was := &inc.Last
+	for i := range ds {
+		if ds[i].Role != diagnosis.Transient || !shareLine(was, &ds[i]) {
+			continue
+		}
+		o := ds[i].OccurrenceAt(was.From.Time)
+		if o != nil && o.From.Sub(was.From.Time).Abs() <= event.Simultaneous && o.Until.After(was.Last.Time) {
+			return o
+		}
+	}
+	return nil
+}
+
+// endWith closes an incident that ended as an occurrence of another finding did.
+func (inc *Incident) endWith(o *diagnosis.Occurrence) Event {
+	inc.Open = false
+	inc.Last.Status, inc.Last.Last, inc.Last.Until = o.Status, o.Last, o.Until
+	return inc.event(Resolved, recoveredAt(o.Until), &inc.Last)
 }
 
 func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().Format(time.TimeOnly) }
@@ -281,7 +307,9 @@ func (inc *Incident) endedAfter(d *diagnosis.Diagnosis) bool {
 	// The late lines of a lagging log can move the end of the same occurrence, which is no news.
 	isSameOccurrence := !d.From.IsZero() && d.From.Before(inc.Last.Until.Time)
 	arrivedLate := isSameOccurrence && !d.Last.After(inc.logTimeAtEnd)
-	return arrivedLate || d.Last.Sub(inc.Last.Until.Time) <= event.Simultaneous
+	// So can the dials that fail while a host that has reconnected is binding its services again.
+	caughtUp := isSameOccurrence && shareService(&inc.Last, d) && d.Last.Sub(inc.Last.Until.Time) <= event.Nearby
+	return arrivedLate || caughtUp || d.Last.Sub(inc.Last.Until.Time) <= event.Simultaneous
 }
 
 // hasRecurred reports whether d has a newer line for a signature that was already evidence for inc. Lines of other
