@@ -54,7 +54,8 @@ func (w wave) outageIn(inc *finding.Incident) dial.Outage {
 	return o
 }
 
-// wavesOf returns, in order, the waves of an incident. A router counts only if it stayed disconnected for ten minutes.
+// wavesOf returns, in order, the waves of an incident. A router counts only if it stayed disconnected for ten minutes,
+// or until the logs end more than a minute later. Before that, it may only be restarting.
 func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 	onset := map[*inventory.Entity]time.Time{}
 	for _, f := range inc.Members {
@@ -70,7 +71,8 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 				continue
 			}
 			back := s.History.NextConnect(e.Observer.Name, e.Target.Name, e.Line.At)
-			if back.IsZero() || back.Sub(e.Line.At) > event.Related {
+			isStillAway := back.IsZero() && s.End("").Sub(e.Line.At) > event.Nearby
+			if isStillAway || back.Sub(e.Line.At) > event.Related {
 				onset[node] = e.Line.At
 			}
 		}
