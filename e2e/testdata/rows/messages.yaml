@@ -78,6 +78,7 @@ dial-unanswered: 'WARN ziti-sdk:connect.c:386 connect_timeout() conn[0.$N/x/Conn
 dial-abandoned: 'ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:$N err=-13, terminating connection'
 api-fails: 'WARN ziti-sdk:ziti_ctrl.c:179 ctrl_resp_cb() ctrl[https://ctrl1.test:1280] request[/current-identity] failed: $1'
 login-fails: 'WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth error: UNAUTHORIZED'
+login-refused: 'WARN tunnel-cbs:ziti_tunnel_ctrl.c:1056 on_ziti_event() ziti_ctx controller connections failed: failed to authenticate'
 edge-lost: 'WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[$1] -4095(end of file)'
 edge-back: 'INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8'
 edge-fails: 'ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[0] failed to connect to ER[$1] [$2]'

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/dial"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -26,7 +27,7 @@ func (d *division) byEndedError() (all []Subject) {
 		if at.IsZero() || at.Sub(inc.Last.Time) > event.Related {
 			continue
 		}
-		s := Subject{Name: client + " until " + at.UTC().Format(time.RFC3339), Phase: finding.Phase{Closes: at}}
+		s := earlierPhase(client, at)
 		if isProven {
 			s.Phase.Ended = at
 		}
@@ -39,6 +40,49 @@ func (d *division) byEndedError() (all []Subject) {
 		all = append(all, s)
 	}
 	return all
+}
+
+// byReconnect takes from a client's failing API requests the earlier failures that had ended with its reconnect to an
+// edge router. A router accepts only a client that is authenticated.
+func (d *division) byReconnect() (all []Subject) {
+	for _, inc := range d.whole {
+		lead := inc.Lead()
+		if lead.Layer != rules.APILayer || len(lead.Observers) != 1 || lead.Start.Sub(inc.From.Time) < event.Nearby {
+			continue
+		}
+		client := lead.Observers.Sorted()[0].Name
+		back := d.lastReconnect(client, lead.Start)
+		outlastsIt := func(f *finding.Failure) bool { return f.Start.Before(back) && f.Last.After(lead.Start) }
+		if !back.After(inc.From.Time) || slices.ContainsFunc(inc.Members, outlastsIt) {
+			continue
+		}
+		s := earlierPhase(client, lead.Start)
+		s.Phase.Ended = back
+		s.Lines = generic.Filter(failureLines(d.Scope), func(m *event.Match) bool {
+			return m.Node == client && !m.At.Before(inc.From.Time) && !m.LastAt.After(back)
+		})
+		all = append(all, s)
+	}
+	return all
+}
+
+// lastReconnect returns when a client last restored a lost edge connection before a time, or the zero time.
+func (d *division) lastReconnect(client string, before time.Time) (at time.Time) {
+	node := d.History.Node(client)
+	if node == nil {
+		return at
+	}
+	for _, s := range node.Connections.OfKind(diagnosis.EdgeRouter) {
+		if s.State == connection.Down && s.Recovery != nil && s.Until.Before(before) {
+			at = event.Later(at, s.Until)
+		}
+	}
+	return at
+}
+
+// earlierPhase returns the subject, as yet without lines, for what failed on a node until another fault began.
+func earlierPhase(node string, closes time.Time) Subject {
+	return Subject{Name: node + " until " + closes.UTC().Format(time.RFC3339), Phase: finding.Phase{Closes: closes}}
 }
 
 // byAnsweredDials takes from the failure of a client's own connections the dials that the network answered. A client

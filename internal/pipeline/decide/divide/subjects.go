@@ -39,6 +39,8 @@ var finders = []func(*division) []Subject{
 	(*division).byOutage,
 	// A laptop's dials get no answer until 09:05, and from then on the host rejects them.
 	(*division).byEndedError,
+	// A laptop's dials get no answer until it reconnects to its router at 09:05. At 09:06 its identity is disabled.
+	(*division).byReconnect,
 	// wiki has no terminators from 09:00, and the laptop that dials it goes offline at 09:04.
 	(*division).byAnsweredDials,
 	// er1 refuses connections from 09:00, and er2 from 09:40.
