@@ -11,7 +11,7 @@ const (
 	maxGCPercent = 800
 	minGCPercent = 100
 	// heapTarget is the size to which the heap may grow between collections, within those percentages.
-	heapTarget = 176 << 20
+	heapTarget = 160 << 20
 )
 
 // tuneGC makes the garbage collector favor speed while the heap is small, and keep its default pace once it is large.

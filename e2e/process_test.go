@@ -246,7 +246,7 @@ func (r *repeatReader) Read(p []byte) (int, error) {
 func TestInput_MemoryIsBounded(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
-	const maxRSS = 208 << 20 // an empty log takes about 40 MB, and garbage is collected at 136 MB
+	const maxRSS = 208 << 20 // an empty log takes about 40 MB, and garbage is collected at 160 MB
 
 	// On Linux, a child's peak RSS starts at that of its parent, which earlier tests have raised. So the measurement runs
 	// in a fresh test process.
