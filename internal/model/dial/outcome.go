@@ -192,15 +192,24 @@ func (o *observation) discard(times []time.Time) {
 // overdue. observations are those of one service, in order.
 func (n *Network) supersedePending(observations []*observation) {
 	failing := map[*processLog]*observation{} // the last outcome in that log, if it is a failure
+	isTimingOut := false                      // other nodes gave up on a dial, and none has succeeded since
+	end := event.Later(n.lastLine, n.around.End)
 	for _, o := range observations {
 		switch {
-		case o.loggedBy != "host" || o.superseded || o.folded:
+		case o.superseded:
+		case o.loggedBy != "host":
+			isTimingOut = isTimingOut || o.isTimeout()
+		case o.folded:
+			isTimingOut = isTimingOut && !o.ok
 		case !o.ok:
 			failing[o.log] = o
+		case isTimingOut && event.Later(end, o.log.node.Last).Sub(o.firstTime()).Abs() < routerWait:
+			o.superseded = true // the host's own error takes minutes
 		case failing[o.log] != nil && n.mayStillFail(o, failing[o.log]):
 			o.superseded = true
 		default:
 			delete(failing, o.log)
+			isTimingOut = false
 		}
 	}
 }

@@ -25,3 +25,16 @@ func TestRecoveryOf_DialIsPendingUntilItsErrorIsOverdue(t *testing.T) {
 		}
 	}
 }
+
+func TestSuccessAt_DialIsPendingWhileOthersTimeOut(t *testing.T) {
+	for end, want := range map[string]bool{"08:06:02": false, "08:07:00": true} {
+		n := newNetwork(endingAt(at(end), []*event.Match{
+			failedDial("ctrl", 1, at("08:00:00"), "controller", "host host-silent", "service wiki"),
+			failedDial("ctrl", 2, at("08:05:00"), "controller", "host host-silent", "service wiki"),
+			successfulDial("host", 1, at("08:06:00"), "host", "service wiki"),
+		})...)
+		if got := n.SuccessAt("wiki", at("08:05:00")) != nil; got != want {
+			t.Errorf("logs end at %s: the dial succeeded: %v, want %v", end, got, want)
+		}
+	}
+}
