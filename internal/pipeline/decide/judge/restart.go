@@ -48,20 +48,3 @@ func (j *judge) isStartupFault(e *health.Outage) bool {
 	start := node.LastLifetime().StartLine()
 	return start != nil && !m.LastAt.Before(start.At) && m.LastAt.Sub(start.At) <= event.Nearby
 }
-
-// isSuccessJustBefore reports whether a line of some signatures precedes a failure but has its timestamp. The journal
-// has whole seconds, and systemd logs "Started" before it finds that it cannot run the program.
-func (j *judge) isSuccessJustBefore(signatures []string, failure *event.Match) bool {
-	lastLine := func(m *event.Match) int {
-		if n := len(m.Repeats); n > 0 {
-			return int(m.Repeats[n-1].Line)
-		}
-		return m.Line
-	}
-	return slices.ContainsFunc(signatures, func(id string) bool {
-		return slices.ContainsFunc(j.Of(id), func(m *event.Match) bool {
-			isBefore := m.Source == failure.Source && lastLine(m) < lastLine(failure) || failure.IsInFileAfter(m)
-			return isBefore && m.LastAt.Equal(failure.LastAt)
-		})
-	})
-}

@@ -119,7 +119,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		lines := bySubject[name]
 		successes := j.successTimes(p, lines[0])
 		if p.Once && p.IsAPI {
-			successes = j.withoutEarlySuccesses(p, successes, lines)
+			successes = j.withoutEarlySuccesses(p.success, successes, lines)
 		}
 		r.Subjects = append(r.Subjects, health.Subject{Name: name, Lines: lines, Successes: successes})
 	}

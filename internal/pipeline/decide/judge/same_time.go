@@ -1,8 +1,9 @@
 package judge
 
 import (
+	"iter"
+	"maps"
 	"slices"
-	"sort"
 	"time"
 
 	"zlog/internal/data/event"
@@ -43,25 +44,45 @@ func dropEarlyRecoveries(c *finding.Judged) {
 	}
 }
 
-// withoutEarlySuccesses does the same for the failures of a signature on one node. A tunneler logs that it has reached
-// the controller and, in the same millisecond, that it still needs an MFA code.
-func (j *judge) withoutEarlySuccesses(p *retryPolicy, successes []time.Time, failures []*event.Match) []time.Time {
-	early := map[int64]bool{}
-	for _, m := range failures {
-		early[m.At.UnixNano()] = !slices.ContainsFunc(p.success, func(id string) bool {
-			return followsAtOnce(j.Of(id), m)
-		})
+// withoutEarlySuccesses does the same for the failures of a signature on one node, given the signatures of its
+// successes. systemd logs "Started" before it finds that it cannot run the program, and a tunneler logs that it has
+// reached the controller and, in the same millisecond, that it still needs an MFA code.
+func (j *judge) withoutEarlySuccesses(signatures []string, successes []time.Time, failures []*event.Match) []time.Time {
+	if len(successes) == 0 {
+		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(successes), func(at time.Time) bool { return early[at.UnixNano()] })
-}
-
-// followsAtOnce reports whether one of some sorted lines has the time of m, and comes later in its log.
-func followsAtOnce(lines []*event.Match, m *event.Match) bool {
-	i := sort.Search(len(lines), func(i int) bool { return !lines[i].At.Before(m.At) })
-	for ; i < len(lines) && lines[i].At.Equal(m.At); i++ {
-		if lines[i].Source == m.Source && lines[i].Line > m.Line {
-			return true
+	unanswered := map[int64]event.Position{} // the last failure at each time
+	for _, m := range failures {
+		maps.Insert(unanswered, linesByTime(m))
+	}
+	for _, id := range signatures {
+		for _, m := range j.Of(id) {
+			if m.Node != failures[0].Node {
+				continue
+			}
+			for at, line := range linesByTime(m) {
+				if failure := unanswered[at]; line.Source == failure.Source && line.Line > failure.Line {
+					delete(unanswered, at)
+				}
+			}
 		}
 	}
-	return false
+	return slices.DeleteFunc(slices.Clone(successes), func(at time.Time) bool {
+		_, isEarly := unanswered[at.UnixNano()]
+		return isEarly
+	})
+}
+
+// linesByTime yields the time in nanoseconds and the position of the first and the last line that m stands for.
+func linesByTime(m *event.Match) iter.Seq2[int64, event.Position] {
+	return func(yield func(int64, event.Position) bool) {
+		line := m.Position()
+		if !yield(m.At.UnixNano(), line) {
+			return
+		}
+		if n := len(m.Repeats); n > 0 {
+			line.Line = int(m.Repeats[n-1].Line)
+		}
+		yield(m.LastAt.UnixNano(), line)
+	}
 }

@@ -150,9 +150,7 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 	if op := j.Rules.Operation(sig.Operation); op != nil {
 		successes = j.Times(op.Success, nil)[ms[0].Node]
 		isObservable = len(successes) > 0
-		if last := ms[len(ms)-1]; j.isSuccessJustBefore(op.Success, last) {
-			successes = slices.DeleteFunc(slices.Clone(successes), last.LastAt.Equal)
-		}
+		successes = j.withoutEarlySuccesses(op.Success, successes, ms)
 	}
 	if j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
 		successes = slices.Concat(successes, j.goodStartsBetween(ms))
