@@ -39,7 +39,7 @@ cluster-recovered:
   logs:
     anna: [19:35..19:40/20s tunnel-fails wiki]
   with: [quorum-loss over 19:34:41-19:35:31, '> dial-nobody-hosts over 19:35-19:40 (asks for a log)']
-  without: [quorum-loss ongoing 19:34:41-, '> dial-nobody-hosts ongoing 19:35- (asks for a log)']
+  without: [quorum-loss unknown 19:34:41-, '> dial-nobody-hosts unknown 19:35- (asks for a log)']
 
 # Two clusters were joined at 19:32. Dials fail for some minutes, and then work again.
 cluster-not-recovered:
@@ -67,6 +67,36 @@ still-down/never-reconnected:
   without: [client-edge-router-unreachable over 09:00-09:10, '> client-edge-router-lost over 09:00-09:10']
 
 # A router reconnects at 09:15, and a dial still fails a minute later, as the logs end.
+dials-still-fail:
+  logs:
+    er1:
+      - 07:00 router-starts er1
+      - 09:00..09:15/20s control-fails ctrl1 i/o_timeout
+      - 09:15:10 control-back ctrl1
+      - 09:18:30 router-runs
+    anna: [09:00..09:18/20s tunnel-fails wiki]
+  with: [router-cannot-reach-controller unknown 09:00-, '> dial-nobody-hosts unknown 09:00- (asks for a log)']
+  without: [router-cannot-reach-controller ongoing 09:00-, '> dial-nobody-hosts ongoing 09:00- (asks for a log)']
+
+dials-still-fail/host:
+  logs:
+    db1:
+      - 07:00 tunneler-starts db1 er1
+      - 07:01 hosts wiki
+      - 09:00 edge-lost er1
+      - 09:00:20..09:15/20s edge-fails er1 -111/connection_refused
+      - 09:15:10 edge-back er1
+      - 09:16:30 tunneler-runs
+    anna: [09:00..09:16/20s tunnel-fails wiki]
+  with:
+    - client-edge-router-unreachable unknown 09:00-
+    - '> dial-nobody-hosts unknown 09:00-'
+    - '> client-edge-router-lost over 09:00-09:15:10'
+  without:
+    - client-edge-router-unreachable ongoing 09:00-
+    - '> dial-nobody-hosts ongoing 09:00-'
+    - '> client-edge-router-lost over 09:00-09:15:10'
+
 lead-ended:
   logs:
     er1:

@@ -16,13 +16,17 @@ type ServiceState struct {
 	Trace    *Dial                // where those failures occur
 }
 
+// A WorksFunc reports whether a service works at the end of the logs, for some clients or else for all. Package status
+// decides that.
+type WorksFunc func(service string, clients []string) bool
+
 // StateOf returns the state of a service, given by name or ID. r is the diagnosis of the same input, which decides what
-// is an outage and whether it is over.
-func (n *Network) StateOf(service string, r *diagnosis.Result) *ServiceState {
+// is an outage.
+func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc) *ServiceState {
 	d, failures := n.newDial(service)
 	current, earlier := r.Incidents()
 	failing := n.currentFailures(failures, d.successes)
-	if len(failing) > 0 && n.hasRecoveredFrom(d, latest(failing)) {
+	if len(failing) > 0 && n.hasRecoveredFrom(d, latest(failing), works) {
 		failing = nil
 	}
 	s := &ServiceState{Trace: d}
@@ -43,8 +47,14 @@ func (n *Network) StateOf(service string, r *diagnosis.Result) *ServiceState {
 
 // hasRecoveredFrom reports whether a service recovered after a failure. If no log with a success has a clock that can
 // be compared, the failure must also be old by its own log.
-func (n *Network) hasRecoveredFrom(d *Dial, last *observation) bool {
-	if last.time.IsZero() || n.RecoveryOf(d.Service, last.lastTime(), last.lastTime()).Dialed.IsZero() {
+func (n *Network) hasRecoveredFrom(d *Dial, last *observation, works WorksFunc) bool {
+	var clients []string
+	if n.onlyClient != nil {
+		clients = []string{n.onlyClient.Name}
+	} else if last.isDenial() {
+		clients = []string{last.client}
+	}
+	if last.time.IsZero() || !works(d.Service, clients) {
 		return false
 	}
 	isOld := last.log.node.Last.Sub(last.lastTime()) > maxIncidentAge

@@ -18,6 +18,22 @@ type Connection struct {
 	From, To string
 }
 
+// ControlChannels returns the control channels that the log of a node shows.
+func ControlChannels(hist *history.History, name string) (all []Subject) {
+	node := hist.Node(name)
+	if node == nil {
+		return nil
+	}
+	seen := map[string]bool{}
+	for _, span := range node.Connections {
+		if span.Kind == diagnosis.ControlChannel && !seen[span.Peer] {
+			seen[span.Peer] = true
+			all = append(all, Connection{span.Kind, name, span.Peer})
+		}
+	}
+	return all
+}
+
 func (c Connection) stateIn(hist *history.History, since time.Time) State {
 	state := later(c.seenBy(hist, c.From, c.To, since), c.seenBy(hist, c.To, c.From, since))
 	switch {

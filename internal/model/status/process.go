@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -25,6 +26,12 @@ func (p Process) stateIn(hist *history.History, since time.Time) State {
 	last := n.LastLifetime()
 	if crash := last.CrashLine(); crash != nil && crash.LastAt.After(since) {
 		return State{Failing, crash, p.Node + " exited abnormally"}
+	}
+	// Every turn of a crash loop logs a start.
+	if loop := last.Loop; loop != nil && loop.Until.IsZero() && loop.Last.After(since) {
+		if line := cmp.Or(loop.Line, last.StartLine()); line != nil {
+			return State{Failing, line, p.Node + " keeps exiting"}
+		}
 	}
 	if start := last.StartLine(); start != nil && start.At.After(since) && ranWell(hist, n, last) {
 		return State{Working, start, p.Node + " started, stayed up and did its work"}

@@ -132,7 +132,11 @@ func (in *incident) ruleIsSatisfied() *fate {
 // stillFailing applies if the logs end with a failure of the incident, however few there are.
 func (in *incident) stillFailing() *fate {
 	if in.endsFailing() {
-		return &fate{Status: diagnosis.StillPresent, Line: in.cite(in.state.Line, in.state.Says)}
+		f := &fate{Status: diagnosis.StillPresent, Line: in.cite(in.state.Line, in.state.Says)}
+		if len(in.tally(in.connections()).working) > 0 { // the earlier headline may no longer be true
+			f.Title = in.state.Says
+		}
+		return f
 	}
 	// The other lines say nothing about the time after them, so they must be the last of the logs.
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {

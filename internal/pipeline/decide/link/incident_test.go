@@ -73,7 +73,7 @@ func TestRun_Occurrences(t *testing.T) {
 func TestRun_ReportedIncident(t *testing.T) {
 	const twice = "a api 10 t1> resolved=14; a api 110 t1> resolved=116; "
 	check(t, onFirst(func(c *finding.Linked) any {
-		text := words(status(c.Status), clock(c.From.Time), c.Pattern)
+		text := words(statusOf(c.Status), clock(c.From.Time), c.Pattern)
 		if s := c.Incident.Schedule; s != nil {
 			return words(text, s.Count, "times, every", s.Every.Minutes(), "for", s.Lasts.Minutes())
 		}
@@ -168,7 +168,7 @@ func TestRun_SeparatesFaults(t *testing.T) {
 func TestRun_MemberStaysDownAfterQuorumReturns(t *testing.T) {
 	const quorum = "a raft 10 c3>c1,c2 history resolved=11; "
 	check(t, func(s *scenario) any {
-		return s.report(func(c *finding.Linked) string { return words(c.ID, status(c.Status)) })
+		return s.report(func(c *finding.Linked) string { return words(c.ID, statusOf(c.Status)) })
 	}, []row{
 		{"retries go on", quorum + "z control 10-30 r1>c1 refused retried", "a resolved; z ongoing"},
 		{"for five minutes", quorum + "z control 10-16 r1>c1 refused retried", "a resolved; z ongoing"},
