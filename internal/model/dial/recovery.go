@@ -73,7 +73,9 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 	default:
 		rec.Dialed, _ = health.FirstBetween(signs, p.From, time.Time{})
 	}
-	rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
+	if rec.At = rec.Dialed; !n.leftBackendFailing(service, from, last) {
+		rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
+	}
 
 	if reason == "nobody-hosts" && len(signs) == 0 {
 		signs = n.hostedAt[r.service]
@@ -81,6 +83,19 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 	workedOnlyBefore := len(signs) > 0 && signs[len(signs)-1].Sub(last) < event.Simultaneous
 	rec.IsAwaited = rec.At.IsZero() && workedOnlyBefore
 	return rec
+}
+
+// leftBackendFailing reports whether the last dial of a period to reach the backend server failed there. The terminator
+// that a restarted host gets back does not repair that.
+func (n *Network) leftBackendFailing(service string, from, last time.Time) bool {
+	l := n.ledgerOf(service)
+	for i := l.index(last.Add(1)) - 1; i >= 0 && !l.failures[i].at.Before(from); i-- {
+		if f := l.failures[i]; f.reach() == ReachedHost {
+			_, worked := health.FirstBetween(n.Successes(service, f.at, last), f.at, last)
+			return !worked
+		}
+	}
+	return false
 }
 
 // nextRepair returns when a service got back, after e, the terminator or the router whose lack is the reason of its
