@@ -89,3 +89,40 @@ func TestAfter_RepairUncoversAnotherFault(t *testing.T) {
 		t.Errorf("exit status %d; want no all-clear while dials to wiki fail:\n%s", code, out)
 	}
 }
+
+func TestAfter_SuccessOfAnotherSubjectIsNoAllClear(t *testing.T) {
+	t.Parallel()
+	const control = "er1: 07:00 router-starts er1, 09:00..09:15/20s control-fails ctrl1 i/o_timeout"
+	for name, c := range map[string]struct{ before, after string }{
+		"the host of a failing backend gets its terminator back": {
+			"db1: 07:00 tunneler-starts db1 er1, 09:00..09:10/20s backend-fails wiki connection_refused",
+			"ctrl1: 09:12 circuit-fails wiki, 09:12:05 terminator-created er1 wiki, 09:13 controller-runs",
+		},
+		"a controller whose peer fell silent applies entries": {
+			"ctrl1: 09:00 controller-runs, 09:05 peer-silent, 09:05:30 controller-runs",
+			"ctrl1: 09:06..09:10 controller-runs",
+		},
+		"dials reach their host again, and fail at its backend": {
+			control,
+			control + ", 09:15:10 control-back ctrl1, 09:17 router-runs; " +
+				"db1: 07:00 tunneler-starts db1 er1, 09:15:20..09:16/20s backend-fails wiki connection_refused",
+		},
+	} {
+		saved := filepath.Join(t.TempDir(), "before.json")
+		if code, _, _ := runZlog(t, "", "diagnose", writeEntries(t, c.before), "-o", saved); code != 1 {
+			t.Errorf("%s: exit status %d for the outage, want 1", name, code)
+		}
+		if code, out, _ := runZlog(t, "", "diagnose", "--after", saved, writeEntries(t, c.after)); code == 0 {
+			t.Errorf("%s: want no all-clear:\n%s", name, out)
+		}
+	}
+}
+
+func TestVerdict_RouterRestartEndsNoFailureOfController(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 07:01 router-accepted er1, "+
+		"09:00..09:01:20/20s jwks-fails, 09:01:10 router-disconnected er1, 09:01:13 router-accepted er1")
+	if r := diagnoseJSON(t, "", logs); r.Verdict == diagnosis.Healthy {
+		t.Error("the verdict is healthy, although the log ends failing")
+	}
+}

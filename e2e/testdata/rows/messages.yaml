@@ -11,6 +11,8 @@ router-deleted: '{"level":"info","msg":"processing router delete","routerId":"$1
 terminator-created: '{"level":"info","msg":"created terminator","routerId":"$1","service":"$2","serviceId":"id-$2"}'
 circuit-fails: '{"level":"error","msg":"responded with error","operation":"create.circuit","error":"service id-$1 has no terminators"}'
 circuit-event: '{"namespace":"circuit","timestamp":"$TIME","event_type":"failed","circuit_id":"c$N","service_id":"id-$1","failure_cause":"NO_TERMINATORS"}'
+peer-silent: '{"level":"error","msg":"heartbeat not received in time, closing link"}'
+jwks-fails: '{"level":"error","msg":"error attempting to resolve extJwtSigner certificate used for signing","error":"i/o timeout"}'
 links-ignored: '{"level":"info","msg":"ignoring links message processed from old router connection","routerId":"$1","linkId":"l1"}'
 controller-disk-full: |
   {"level":"error","msg":"failed to append to logs","error":"write /var/lib/ziti-controller/raft/raft.db: no space left on device"}

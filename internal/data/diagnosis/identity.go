@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/base/textutil"
 )
@@ -43,9 +44,22 @@ func (d *Diagnosis) Identity() Identity {
 	if d.Map != nil {
 		id.addConnections(d.Map)
 	}
+	for i := 0; d.Members != nil && i < len(id.Members); i++ {
+		id.Members[i] = d.Members.nameAt(id.Members[i])
+	}
 	id.Services = slices.Compact(slices.Sorted(slices.Values(id.Services)))
 	id.Members = slices.Compact(slices.Sorted(slices.Values(id.Members)))
 	return id
+}
+
+// nameAt returns the name of the member at a host and port, or else the argument. Only failures log the address.
+func (t *MemberTable) nameAt(address string) string {
+	for i := range t.Members {
+		if strings.TrimPrefix(t.Members[i].Address, "tls:") == address {
+			return t.Members[i].Name
+		}
+	}
+	return address
 }
 
 func (id *Identity) addConnections(m *IncidentMap) {

@@ -15,6 +15,7 @@ type Log struct {
 	Wakings    Periods     // when the host woke from sleep
 
 	HidesSuccesses bool // the log has only warnings and errors
+	IsController   bool
 	SilentWhenWell bool // the program logs nothing while all is well
 
 	idle Periods

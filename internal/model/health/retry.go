@@ -252,7 +252,7 @@ func (r *Retries) track() *Track {
 	case r.Once:
 	case r.IsDial:
 		t.Elsewhere = r.Dials.Recovery
-	case r.IsAPI:
+	case r.IsAPI && !r.Log.IsController: // a controller that logs a failure is not restarting
 		t.Elsewhere = r.endOfRestart
 	}
 	return t

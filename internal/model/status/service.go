@@ -15,15 +15,15 @@ type Service struct {
 	Clients []string
 	// LackedHost is set if the dials failed for want of a terminator. A new terminator then proves the recovery.
 	LackedHost bool
-
-	needsDial bool // a new terminator never proves the recovery
+	// NeedsDial is set if no terminator proves it, as when a host is restarted while its backend server is down.
+	NeedsDial bool
 }
 
 // Dialed returns Of in the form that package dial takes. A new terminator alone does not count, since the report of a
 // service is about its dials.
 func Dialed(hist *history.History) dial.WorksFunc {
 	return func(service string, clients []string) bool {
-		return Of(hist, Service{Name: service, Clients: clients, needsDial: true}, time.Time{}).Condition == Working
+		return Of(hist, Service{Name: service, Clients: clients, NeedsDial: true}, time.Time{}).Condition == Working
 	}
 }
 
@@ -58,7 +58,7 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 		return State{Working, dials.SuccessAt(s.Name, recovery.Dialed), "A dial to " + s.Name + " succeeded"}
 	}
 	needsOnlyHost := !recovery.At.IsZero() || s.LackedHost && !hasFailed
-	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.needsDial {
+	if line := dials.NextTerminator(s.Name, since); line != nil && needsOnlyHost && !s.NeedsDial {
 		return State{Working, line, "Service " + s.Name + " got a terminator"}
 	}
 	if hasFailed {

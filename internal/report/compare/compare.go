@@ -47,6 +47,9 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		in := c.newIncident(d)
 		out := in.fate()
 		out.ID, out.Title, out.Nodes = d.ID, cmp.Or(out.Title, summary.Title(d)), d.Nodes
+		if out.Status == diagnosis.Fixed {
+			in.sequels = slices.DeleteFunc(in.sequels, in.leavesConnectionDown)
+		}
 		f.Findings, known = append(f.Findings, out), append(known, in.sequels...)
 	}
 	for _, d := range summary.Findings(current.Result) {

@@ -57,7 +57,8 @@ func (in *incident) stillDiagnosed() *fate {
 		isBrief := lastSeen(d).Sub(d.From.Time) <= health.LateFailure
 		isConcluded := in.rules.Diagnosis(d.ID) != nil || d.Severity == diagnosis.Critical
 		isFault := (isConcluded || d.ID == in.was.ID) && d.ProvisionalAt.IsZero()
-		isAftermath := isBrief && !isFault && in.subjectsWork() != nil
+		hasLapsed := d.Members == nil && !in.isInLast(health.DefaultLimit, lastSeen(d))
+		isAftermath := isBrief && (!isFault || hasLapsed) && in.subjectsWork() != nil
 		return d.Status == diagnosis.Ongoing && !isAftermath
 	})
 	if d == nil {

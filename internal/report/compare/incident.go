@@ -124,6 +124,15 @@ func (in *incident) sequel(holds func(*diagnosis.Diagnosis) bool) *diagnosis.Dia
 	return nil
 }
 
+// leavesConnectionDown reports whether a sequel broke a connection that the incident did not, and that is still down.
+// The end of the incident is then not the end of the sequel.
+func (in *incident) leavesConnectionDown(sequel *diagnosis.Diagnosis) bool {
+	return slices.ContainsFunc(sequel.Identity().Connections, func(c diagnosis.FailedConnection) bool {
+		return !slices.Contains(in.identity.Connections, c) &&
+			status.Of(in.current.History, status.Connection(c), in.earlierEnd).Condition == status.Failing
+	})
+}
+
 // needsRepair reports whether the incident damaged data, so that only the proof that its rule asks for ends it.
 func (in *incident) needsRepair() bool {
 	rule := in.rules.Diagnosis(in.was.ID)

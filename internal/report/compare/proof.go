@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/dial"
+	"zlog/internal/model/raftlog"
 	"zlog/internal/model/status"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -46,6 +47,7 @@ func (in *incident) weighSubjects() {
 	}
 	var proof tally
 	switch {
+	case in.isAboutUnnamedPeer(): // that the observer works says nothing about its peer
 	case len(in.identity.Members) > 0:
 		proof = members
 		if in.lackedLeader() { // one applied entry proves a leader with a quorum, whichever members form it
@@ -72,6 +74,15 @@ func (in *incident) weighSubjects() {
 	if in.lacking = proof.unknown; proof.allWork() {
 		in.state = proof.working[0]
 	}
+}
+
+// isAboutUnnamedPeer reports whether the incident is a controller's complaint about a member that no line names.
+func (in *incident) isAboutUnnamedPeer() bool {
+	sig := in.rules.Signature(in.was.ID)
+	if sig == nil || len(in.identity.Members) == 0 || !raftlog.ShowsLostContact(&event.Match{Effect: sig.Effect}) {
+		return false
+	}
+	return generic.Every(in.identity.Members, func(name string) bool { return slices.Contains(in.nodes, name) })
 }
 
 // lackedLeader reports whether a node that logged the incident had no leader.
@@ -128,6 +139,7 @@ func (in *incident) services() (all []status.Subject) {
 	}
 	for _, name := range in.identity.Services {
 		s := status.Service{Name: name, LackedHost: lacksHost}
+		s.NeedsDial = rules.Layer(in.was.Layer) == rules.BackendLayer
 		if isDenial && generic.Every(in.identity.Places, isClient) {
 			s.Clients = in.identity.Clients
 		}

@@ -36,7 +36,7 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 		dials := c.Scope.Dials.Select(c.Client, time.Time{})
 		tallies, failedDials := c.failingServices(dials)
 		if isAllOver {
-			r.Unrecovered = append(r.Unrecovered, outlasting(earlier, tallies, failedDials)...)
+			r.Unrecovered = append(r.Unrecovered, c.outlasting(earlier, tallies, failedDials)...)
 			continue
 		}
 		r.Unrecovered = append(r.Unrecovered, tallies...)
@@ -48,13 +48,21 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 	slices.SortStableFunc(r.ShortOutages, func(a, b diagnosis.ShortOutage) int { return a.First.Compare(b.First.Time) })
 }
 
-// outlasting returns the tallies that end with a current failure, well after some incidents were over. The repair of
-// one fault can uncover another.
-func outlasting(over []*diagnosis.Diagnosis, all []diagnosis.DialTally, current []*event.Match) []diagnosis.DialTally {
+// outlasting returns the tallies that end with a current failure, which is no late effect of some incidents that are
+// over. The repair of one fault can uncover another.
+func (c *Open) outlasting(over []*diagnosis.Diagnosis, all []diagnosis.DialTally, current []*event.Match,
+) []diagnosis.DialTally {
 	return generic.Filter(all, func(t diagnosis.DialTally) bool {
-		isLast := func(m *event.Match) bool { return m.LastAt.Equal(t.Last.Time) }
-		covers := func(d *diagnosis.Diagnosis) bool { return t.Last.Sub(d.Until.Time) <= event.Nearby }
-		return slices.ContainsFunc(current, isLast) && !slices.ContainsFunc(over, covers)
+		i := slices.IndexFunc(current, func(m *event.Match) bool { return m.LastAt.Equal(t.Last.Time) })
+		if i < 0 {
+			return false
+		}
+		delay := event.Nearby
+		if c.Scope.Dials.ReachOf(current[i]) == dial.ReachedHost { // the network had recovered, or it would not arrive
+			delay = event.Simultaneous
+		}
+		covers := func(d *diagnosis.Diagnosis) bool { return t.Last.Sub(d.Until.Time) <= delay }
+		return !slices.ContainsFunc(over, covers)
 	})
 }
 

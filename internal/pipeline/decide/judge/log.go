@@ -24,7 +24,7 @@ func (j *judge) logOf(node string) *health.Log {
 	}
 	if j.logs[node] == nil {
 		l := &health.Log{
-			NetworkEnd: j.networkEnd, Wakings: j.Wakings[node],
+			NetworkEnd: j.networkEnd, Wakings: j.Wakings[node], IsController: j.Node(node).Kind == diagnosis.Controller,
 			HidesSuccesses: j.HidesSuccesses(node), SilentWhenWell: j.Node(node).Kind == diagnosis.Tunneler,
 		}
 		l.Begin, l.End = j.Span(node)
