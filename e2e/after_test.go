@@ -118,11 +118,16 @@ func TestAfter_SuccessOfAnotherSubjectIsNoAllClear(t *testing.T) {
 	}
 }
 
-func TestVerdict_RouterRestartEndsNoFailureOfController(t *testing.T) {
+func TestVerdict_FailedLoginsAtTheEndAreNotHealthy(t *testing.T) {
 	t.Parallel()
-	logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 07:01 router-accepted er1, "+
-		"09:00..09:01:20/20s jwks-fails, 09:01:10 router-disconnected er1, 09:01:13 router-accepted er1")
-	if r := diagnoseJSON(t, "", logs); r.Verdict == diagnosis.Healthy {
-		t.Error("the verdict is healthy, although the log ends failing")
+	for name, entries := range map[string]string{
+		"a router restarts meanwhile": "09:00..09:01:20/20s jwks-fails, 09:01:10 router-disconnected er1, " +
+			"09:01:13 router-accepted er1",
+		"they are minutes apart": "09:00..09:06/180s jwks-fails, 09:07 controller-runs",
+	} {
+		logs := writeEntries(t, "ctrl1: 07:00 controller-starts ctrl1, 07:01 router-accepted er1, "+entries)
+		if r := diagnoseJSON(t, "", logs); r.Verdict == diagnosis.Healthy {
+			t.Errorf("%s: the verdict is healthy, although the log ends failing", name)
+		}
 	}
 }

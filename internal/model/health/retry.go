@@ -119,7 +119,23 @@ func (r Retries) Judge() (problems [][]Problem, interruptions, unsettled []Outag
 	}
 	isUnsettled := func(e Outage) bool { return e.Until.IsZero() && e.End != Silence && r.exceedsNoise(&e) }
 	unsettled = append(generic.Filter(interruptions, isUnsettled), generic.Filter(r.excused, isUnsettled)...)
+	for i := range unsettled {
+		unsettled[i].Lines = append(pausedLines(interruptions, unsettled[i].From), unsettled[i].Lines...)
+	}
 	return problems, interruptions, unsettled
+}
+
+// pausedLines returns the lines of the sorted episodes, in the ten minutes before a time, that only a pause ended. If
+// users log in every few minutes, each failure is an episode of its own.
+func pausedLines(episodes []Outage, before time.Time) (lines []*event.Match) {
+	i, _ := slices.BinarySearchFunc(episodes, before, func(e Outage, at time.Time) int { return e.From.Compare(at) })
+	for _, e := range slices.Backward(episodes[:i]) {
+		if e.End != Silence || before.Sub(e.Last) > event.Related {
+			break
+		}
+		lines = append(lines, e.Lines...)
+	}
+	return lines
 }
 
 // Episodes returns the episodes of all subjects, whether or not they are a problem.

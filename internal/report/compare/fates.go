@@ -96,7 +96,9 @@ func (in *incident) diagnosedAsOver() *fate {
 		return nil
 	}
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
-		isProof := d.ID == in.was.ID || !in.needsRepair()
+		// The return of one member, in its own log, does not show that the cluster is whole.
+		isOtherMembersView := in.was.Members != nil && len(in.nodes) == 0 && len(in.current.Result.Nodes) == 1
+		isProof := d.ID == in.was.ID || !in.needsRepair() && !isOtherMembersView
 		hasFailedSince := in.endsFailing() && in.state.Line.LastAt.After(d.Until.Time)
 		return isProof && !hasFailedSince && lastSeen(in.was).Sub(d.Until.Time) <= event.Simultaneous
 	})
