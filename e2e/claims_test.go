@@ -50,3 +50,11 @@ func TestClaims_FaultsGuessOnlyInTheirCauses(t *testing.T) {
 		}
 	}
 }
+
+func TestClaims_PathBlamesNoHostForAMissingInstance(t *testing.T) {
+	t.Parallel()
+	path := diagnoseJSON(t, "", "testdata/released/logs/instance-not-hosted").Diagnoses[0].Dial.Path
+	if last := path[len(path)-1]; last.Role != "host" || last.Node != "" {
+		t.Errorf("the path ends with %+v, want a host without a name", last)
+	}
+}

@@ -175,7 +175,8 @@ func (d *Dial) stateAtStep(step string) diagnosis.StepState {
 			"route-timeout": "controller", "host-left": "path", "host-refused": "egress-router",
 			"host-silent": "egress-router",
 		}[d.Why])
-	case len(d.decisive) > 0 && d.decisive[0].reason == "nobody-hosts": // without a terminator there is no path to try
+	// Without a terminator there is no path to try.
+	case d.Why == "no-instance" || len(d.decisive) > 0 && d.decisive[0].reason == "nobody-hosts":
 		passed = min(passed, stepIndex("controller"))
 	}
 	if stepIndex(step) <= passed {
@@ -216,6 +217,9 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	}
 	set("intercept", n.failingClient(d))
 	set("ingress-router", c["router"])
+	if d.Why == "no-instance" { // the host that was dialed is missing, and the dials reached none of the known ones
+		out["egress-router"], out["host"] = "", ""
+	}
 	out["client-login"] = out["intercept"]
 	out["client-session"] = out["intercept"]
 	return out

@@ -27,8 +27,9 @@ type folder struct {
 
 // A socket is the source address of a dial as a hosting tunneler logs it. A client reuses the address for later dials.
 type socket struct {
-	client string
-	key    uint64
+	client  string
+	key     uint64
+	service string // in place of key, for a client that sends no source address
 }
 
 // A sighting is the outcome of a circuit as one kind of log reported it.
@@ -52,7 +53,7 @@ func (f *folder) newObservation() *observation {
 
 // add adds the next observation of a log. It will be folded if o.canFold is set.
 func (f *folder) add(o *observation) {
-	if o.loggedBy == "host" && o.circuit != 0 {
+	if o.loggedBy == "host" && (o.circuit != 0 || !o.ok && o.client != "") {
 		f.discountRetry(o)
 	}
 	f.pending = append(f.pending, o)
@@ -65,9 +66,12 @@ func (f *folder) add(o *observation) {
 // discountRetry makes the failure o on a hosting tunneler count as a dial only if it is the first attempt. The
 // controller retries, and the tunneler logs each attempt as if it were a new dial.
 func (f *folder) discountRetry(o *observation) {
-	from := socket{o.client, o.circuit}
+	from, wait := socket{client: o.client, key: o.circuit}, routerWait
+	if o.circuit == 0 { // only an immediate retry can be told from the client's next dial
+		from.service, wait = o.service, time.Second
+	}
 	o.circuit = 0
-	if first, ok := f.began[from]; ok && o.time.Sub(first).Abs() < routerWait {
+	if first, ok := f.began[from]; ok && o.time.Sub(first).Abs() < wait {
 		o.dials--
 	} else {
 		f.began[from] = o.time

@@ -65,3 +65,14 @@ func TestFold_SuccessInsideARunEndsOnlyTheFailuresBeforeIt(t *testing.T) {
 		t.Errorf("%d failures since the success, want %d", got, failures-before)
 	}
 }
+
+func TestFold_RetryWithoutSourceAddressIsNoDial(t *testing.T) {
+	var lines []*event.Match
+	for i, after := range []time.Duration{0, 25 * time.Millisecond, 2 * time.Second} {
+		lines = append(lines,
+			failedDial("gw", i, at("08:00:00").Add(after), "host", "server refused", "service wiki", "client batch"))
+	}
+	if got := newNetwork(lines...).AnalyzeService("wiki").Failed; got != 2 {
+		t.Errorf("%d failed dials, want 2", got)
+	}
+}
