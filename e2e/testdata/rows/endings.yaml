@@ -200,6 +200,21 @@ gave-way:
     - '> client-dial-no-terminators ongoing 09:00:20-'
     - '> client-edge-router-lost ongoing 09:00-'
 
+superseded:
+  logs:
+    ctrl1: [09:00..09:14/30s panics-without-spiffe-id, 09:15..09:30/30s panics-with-other-id]
+  with: [certificate-id-mismatch ongoing 09:15-, certificate-no-spiffe-id unknown 09:00-]
+  without: [certificate-no-spiffe-id ongoing 09:00-, certificate-id-mismatch ongoing 09:15-]
+
+superseded/logged-starts:
+  logs:
+    ctrl1:
+      - 09:00..09:30 controller-starts ctrl1
+      - 09:00:01..09:14:01 controller-port-in-use
+      - 09:15:01..09:30:01 panics-with-other-id
+  with: [certificate-id-mismatch ongoing 09:15:01-, port-in-use unknown 09:00:01-]
+  without: [port-in-use ongoing 09:00:01-, certificate-id-mismatch ongoing 09:15:01-]
+
 # A laptop's dials get no answer until it notices that its router connection is dead, and reconnects.
 works-again/dead-connection:
   logs:

@@ -21,6 +21,8 @@ controller-lacks-san: '{"level":"fatal","msg":"provided value for ctrl/options/a
 controller-port-in-use: |
   {"error":"listen tcp 0.0.0.0:1280: bind: address already in use","level":"fatal","msg":"unable to start"}
 listener-fails: '{"level":"error","msg":"failed to register with shared listener","error":"listen tcp 0.0.0.0:1280: bind: address already in use"}'
+panics-without-spiffe-id: '$TIME ctrl1 ziti[$N]: panic: invalid SPIFFE id path: , should have /controller/ prefix'
+panics-with-other-id: "$TIME ctrl1 ziti[$N]: panic: spiffe id 'ctrl1', does not match subject identifier 'ctrl2'"
 killed-and-restarted: |
   $TIME ctrl1 systemd[1]: ziti-controller.service: A process of this unit has been killed by the OOM killer.
   $TIME ctrl1 systemd[1]: Started ziti-controller.service - OpenZiti Controller.
