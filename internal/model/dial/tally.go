@@ -6,6 +6,8 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 )
 
 // currentTally counts the dials during the current outage of d.
@@ -58,6 +60,15 @@ func (n *Network) Successes(service string, from, to time.Time) (times []time.Ti
 	}
 	slices.SortFunc(times, time.Time.Compare)
 	return times
+}
+
+// WorkedOnlyBefore reports whether a dial of a service succeeded between since and the start of some failures, and none
+// from then until the last of them.
+func (n *Network) WorkedOnlyBefore(service string, since, start, last time.Time) bool {
+	successes := n.Successes(service, since, start)
+	_, before := health.FirstBetween(successes, since, start.Add(-event.Simultaneous))
+	_, during := health.FirstBetween(successes, start, last)
+	return before && !during
 }
 
 // timesOf returns the sorted times of the dials that succeeded, or of those that failed.

@@ -71,6 +71,16 @@ func (s *Set) LastShutdown(node string, before time.Time) *event.Match {
 	return nil
 }
 
+// OpensWithRestarts reports whether a node's log begins no earlier than from, with a startup that the next follows
+// within a pause and without a shutdown. Any excerpt of a crash loop does, so that startup need not be the first.
+func (s *Set) OpensWithRestarts(node string, from time.Time, pause time.Duration) bool {
+	n := s.Node(node)
+	if n == nil || n.First.Before(from) || len(n.Lifetimes) < process.MinLoopCrashes {
+		return false
+	}
+	return n.Lifetimes[0].Shutdown == nil && n.Lifetimes[1].From.Sub(n.First) <= pause
+}
+
 // NextStart returns when a node's log first shows a startup after a time. It is zero if there is none.
 func (s *Set) NextStart(node string, after time.Time) time.Time {
 	all := cmp.Or(s.Node(node), &Node{}).Lifetimes

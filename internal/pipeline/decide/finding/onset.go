@@ -6,13 +6,17 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 	"zlog/internal/model/raftlog"
 )
 
 // PredatesLogs reports whether a repeated failure may have begun before the logs of all its nodes: they start within
-// one of its usual pauses, and do not show its services working before it.
+// one of its usual pauses, and do not show its services working before it. So may a fault that locates such a failure.
 func (c *Linked) PredatesLogs() bool {
+	if c.LocatesOutage {
+		return true
+	}
 	history := c.Scope.History
 	if t := c.Trouble(); t != nil {
 		return t.From.Sub(history.Begin()) <= raftlog.MaxDetectionTime
@@ -22,7 +26,9 @@ func (c *Linked) PredatesLogs() bool {
 	}
 	pause := c.usualPause()
 	before := c.From.Add(-min(pause, event.Related))
-	isObserved := func(node string) bool { return history.Observed(node, before) }
+	isObserved := func(node string) bool {
+		return history.Observed(node, before) && !history.OpensWithRestarts(node, before, pause)
+	}
 	return pause > 0 && !slices.ContainsFunc(c.Nodes, isObserved) && !c.workedSince(before)
 }
 
@@ -43,10 +49,7 @@ func (c *Linked) usualPause() time.Duration {
 // workedSince reports whether a service that fails throughout c was dialed successfully between a time and c's start.
 func (c *Linked) workedSince(from time.Time) bool {
 	return c.Incident != nil && slices.ContainsFunc(c.Incident.Services.Names(), func(service string) bool {
-		successes := c.Scope.Dials.Successes(service, from, c.From.Time)
-		_, before := health.FirstBetween(successes, from, c.From.Add(-event.Simultaneous))
-		_, during := health.FirstBetween(successes, c.From.Time, c.Incident.Last.Time)
-		return before && !during
+		return c.Scope.Dials.WorkedOnlyBefore(service, from, c.From.Time, c.Incident.Last.Time)
 	})
 }
 
@@ -58,7 +61,8 @@ func (c *Linked) beginsWithChange() bool {
 	}
 	failsAtStart := func(m *event.Match) bool {
 		sig := c.Scope.Rules.Signature(m.Signature)
-		return m.At.Sub(c.From.Time) <= event.Nearby && (sig == nil || sig.Severity != diagnosis.Info)
+		isFailedDial := m.Effect == effect.Dial && m.Capture("went") != "ok" // its signature is informational
+		return m.At.Sub(c.From.Time) <= event.Nearby && (isFailedDial || sig == nil || sig.Severity != diagnosis.Info)
 	}
 	return !slices.ContainsFunc(c.Incident.Members,
 		func(f *Failure) bool { return slices.ContainsFunc(f.Lines, failsAtStart) })

@@ -110,6 +110,8 @@ func (o onset) canFollow(c *change.Change) bool {
 	switch {
 	case g.Fault != nil && g.Fault.Trigger == c.Line: // the text of the fault describes it
 		return false
+	case c.IsLocal && lead.OnDemand && o.workedAfter(c):
+		return false
 	case c.IsLocal:
 		first, _ := o.Span(c.Line.Node)
 		hasBefore := c.Line.At.Sub(first) > event.Nearby // the startup that opens a log is no change
@@ -125,6 +127,13 @@ func (o onset) canFollow(c *change.Change) bool {
 	default:
 		return isOpen && c.CanBreak(o.failing...)
 	}
+}
+
+// workedAfter reports whether a service that fails throughout the incident was still dialed successfully after c.
+func (o onset) workedAfter(c *change.Change) bool {
+	return slices.ContainsFunc(o.g.Services.Names(), func(service string) bool {
+		return o.Dials.WorkedOnlyBefore(service, c.Line.At.Add(event.Simultaneous), o.g.start, o.g.last)
+	})
 }
 
 // isProducedBy reports whether a suspect logged the known cause c, and the incident is a failure that it produces: a
