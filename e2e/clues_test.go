@@ -51,7 +51,7 @@ func TestClues_NeedNoRule(t *testing.T) {
 			stop("07:59:59") + start("08:19:58"), ""},
 		{"a first time", []string{"07:59:20 rebound the listeners"}, running, "rebound the listeners: first logged just before"},
 		{"the nearest first", []string{"07:58:00 alpha was set", "07:58:30 beta was set", "07:59:00 gamma was set"}, running,
-			"gamma was set: first logged just before; beta was set: first logged just before; alpha was set: first logged just before"},
+			"gamma was set: first logged just before; beta was set: first logged then; alpha was set: first logged then"},
 		{"a first time long before", []string{"07:40:00 rebound the listeners"}, running, ""},
 		{"a first time after the onset", []string{"08:00:30 rebound the listeners"}, running, ""},
 	} {

@@ -196,7 +196,7 @@ func TestIncidents_UpgradeNamesTheControllersThatAreBehind(t *testing.T) {
 func TestAnswer_RepeatsAreThoseOfTheQuotedMessage(t *testing.T) {
 	t.Parallel()
 	_, out, _ := runZlog(t, "", "testdata/tunnelers/one-router-down")
-	if out = unwrap(out); !strings.Contains(out, "refused] ×13") || !strings.Contains(out, "×11") || strings.Contains(out, "×2") {
+	if out = unwrap(out); !strings.Contains(out, "refused] ×13") || strings.Count(out, "×") != 1 {
 		t.Error(out)
 	}
 	const abort = "[-103/software caused connection abort]\n"

@@ -5,9 +5,8 @@ import (
 	"hash/fnv"
 	"strings"
 
-	"github.com/tidwall/gjson"
-
 	"zlog/internal/data/event"
+"zlog/internal/data/event/effect"
 )
 
 // A Reading is what the text of a matched line says, beyond its signature.
@@ -59,15 +58,26 @@ func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {
 	key := fnv.New64a()
 	key.Write(binary.LittleEndian.AppendUint32([]byte(longest), m.Words))
 	for _, name := range subjectCaptures {
-		key.Write([]byte("\x00" + m.Capture(name)))
+if isClientChannel := name == "peer" && m.Effect == effect.Dial; !isClientChannel {
+key.Write([]byte("\x00" + m.Capture(name)))
+}
 	}
 	for _, ref := range refs {
-		if isUnquotedController(ref, m.Text) {
+		isClientID := ref.Kind == "tunneler" && ref.Name == "" // it is in a field, which a quotation leaves out
+		if isClientID || isUnquotedController(ref, m.Text) {
 			continue
 		}
 		key.Write([]byte("\x00" + ref.Name + ref.ID + ref.Host + ref.Port + ref.Channel))
 	}
+	key.Write([]byte(dialedAddress(m.Text)))
 	return key.Sum64()
+}
+
+// dialedAddress returns the address in a Go dial error, which a quotation shows, or "".
+func dialedAddress(text string) string {
+	_, rest, _ := strings.Cut(text, "dial tcp ")
+	address, _, _ := strings.Cut(rest, " ")
+	return address
 }
 
 // isUnquotedController reports whether a line names a controller only as the channel or the endpoint on which it was
@@ -76,11 +86,15 @@ func isUnquotedController(ref Reference, text string) bool {
 	switch {
 	case ref.Kind != "controller" || ref.IP != "": // an address comes from the error
 		return false
-	case ref.ID != "" && strings.Contains(text, "->i{"+ref.ID):
+	case ref.ID != "" && strings.Contains(text, "i{"+ref.ID):
 		return true
 	}
-	endpoint := gjson.Get(text, "endpoint").Str
-	return ref.Host != "" && strings.Contains(endpoint, ref.Host) && strings.Count(text, ref.Host) == 1
+	if ref.Host == "" || strings.Count(text, ref.Host) != 1 {
+		return false
+	}
+	before, _, _ := strings.Cut(text, ref.Host)
+	field := before[strings.LastIndexAny(before, " ,{")+1:]
+	return strings.HasPrefix(field, `"endpoint":`) || strings.HasPrefix(field, "endpoint=")
 }
 
 // errorPhrase returns the words of a line that say what went wrong: its innermost known error, or else the longest

@@ -18,7 +18,7 @@ func (t *textReport) briefEvidence(a *summary.Answer, n int) {
 	if len(a.Evidence) == 0 {
 		return
 	}
-	lines := a.StrongestEvidence(n)
+	lines := a.WithoutEchoes(a.StrongestEvidence(n))
 	t.quoted = lines
 	clock := t.cite.Clock
 	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) &&

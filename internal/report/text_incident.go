@@ -13,7 +13,7 @@ const (
 	maxIncidentEvidence = 8
 	maxIncidentEvents   = 12
 	maxEventsBefore     = 4 // of those, before the incident, unless there is room for more
-	maxIncidentMessages = 3 // new, or unrecognized
+	maxIncidentMessages = 3 // unrecognized
 	maxIncidentSources  = 12
 )
 
@@ -24,7 +24,8 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 	t.causedBy = summary.LinkConsequences(t.r)
 	t.writeAlertsAndHeadline(a)
 	t.causeAndImpact(a)
-	t.turns(a.Turns)
+	clues, _ := a.SplitClues()
+	t.turns(t.briefTurns(a, clues))
 	t.placeAndProcedure(d)
 	all := summary.FoldRetries(t.r, d)
 	quoted := representativeEvidence(all, a.Evidence)
@@ -33,7 +34,7 @@ func (t *textReport) writeLeadingIncident(a *summary.Answer) {
 		t.allEvidence(quoted)
 		t.writeOmittedCount(len(all) - len(quoted))
 	}
-	t.sections(slices.Concat(t.cite.Reasoning(withFewNewMessages(d, quoted)), summary.Background(d)))
+	t.sections(slices.Concat(t.cite.Reasoning(withoutRareLines(d)), summary.Background(d)))
 	t.findingTitles("Consequences", t.collectConsequences(d, map[*diagnosis.Diagnosis]bool{d: true}))
 	t.timeline(t.eventsAround(d))
 	if a.Status != summary.StatusResolved { // otherwise the output begins with them
@@ -77,14 +78,11 @@ func representativeEvidence(all []diagnosis.Evidence, key []summary.EvidenceLine
 	return lines
 }
 
-// withFewNewMessages returns a copy of d with only the first of its new messages that are not quoted.
-func withFewNewMessages(d *diagnosis.Diagnosis, quoted []diagnosis.Evidence) *diagnosis.Diagnosis {
+// withoutRareLines returns a copy of d without the clues and new messages, which its account replaces.
+func withoutRareLines(d *diagnosis.Diagnosis) *diagnosis.Diagnosis {
 	short := *d
-	short.NewMessages = slices.DeleteFunc(slices.Clone(d.NewMessages), func(m diagnosis.Evidence) bool {
-		return slices.ContainsFunc(slices.Concat(quoted, d.Clues),
-			func(e diagnosis.Evidence) bool { return e.Source == m.Source && e.Line == m.Line })
-	})
-	short.NewMessages = short.NewMessages[:min(len(short.NewMessages), maxIncidentMessages)]
+	short.NewMessages = nil
+	short.Clues = slices.DeleteFunc(slices.Clone(d.Clues), func(e diagnosis.Evidence) bool { return !e.Key })
 	return &short
 }
 

@@ -38,6 +38,14 @@ var evidenceRows = []evidenceRow{
 	{"proves-a-claim", func(l candidateLine) bool { return l.Note != "" }},
 	// "heartbeat not received in time ← router er1", and not the "disconnected" that follows it.
 	{"says-who-and-why", candidateLine.precedesBareLoss},
+	// "reconnection attempt failed (i/o timeout) ×354", and not the one "rx error" before it.
+	{"keeps-failing", func(l candidateLine) bool {
+		isBetweenNodes := l.of.HasInferredPlace() && (l.of.Dial == nil || l.isAtFault())
+		return isBetweenNodes && l.Key && l.Phrase != "" && l.Total.Count > 1 &&
+!slices.ContainsFunc(l.of.Evidence, func(e diagnosis.Evidence) bool {
+return e.Key && e.Node == l.Node && e.Phrase != "" && e.Total.Count > l.Total.Count
+})
+	}},
 	// The host's "connect to wiki:8080 failed: connection refused", and not the router's "rejected by application".
 	{"says-why", func(l candidateLine) bool {
 		inHeadline := l.Signature == l.of.ID && strings.Contains(l.of.Error, l.Phrase)

@@ -7,7 +7,7 @@ import (
 )
 
 // symptomsOf returns the errors by which the operator knows that d is about their problem: those that its rule names,
-// or else the first warning or error in rows, which are sorted with the strongest first.
+// or else the deciding one of rows, which are sorted with the strongest first.
 func symptomsOf(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []EvidenceLine) (symptoms []EvidenceLine) {
 	ranker := newEvidenceRanker(r, d)
 	for i := range d.Evidence {
@@ -15,13 +15,30 @@ func symptomsOf(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []EvidenceLine
 			symptoms = append(symptoms, ranker.rankedLine(e))
 		}
 	}
-	first := slices.IndexFunc(rows, func(l EvidenceLine) bool {
-		return l.Phrase != "" || ranker.severity[l.Signature].Rank() >= diagnosis.Warning.Rank()
-	})
-	if len(symptoms) == 0 && first > 0 { // the strongest row needs no protection
+	if first := ranker.decidingRow(rows); len(symptoms) == 0 && first > 0 { // the strongest row needs no protection
 		return []EvidenceLine{rows[first]}
 	}
 	return symptoms
+}
+
+// decidingRow returns the index of the line that the finding is named after, or else of its most frequent key failure,
+// or else of the first warning or error. It returns -1 if there is none.
+func (r *evidenceRanker) decidingRow(rows []EvidenceLine) int {
+	if own := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Signature == r.d.ID }); own >= 0 {
+		return own
+	}
+	isFailure := func(l EvidenceLine) bool { return r.severity[l.Signature].Rank() >= diagnosis.Warning.Rank() }
+	best := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Phrase != "" || isFailure(l) })
+	if best < 0 || r.d.Members != nil { // single events decide what happens to a cluster, and the retries only follow
+		return best
+	}
+	for i, l := range rows {
+		canDecide := isFailure(l) || l.Phrase != "" && rows[best].Count == 1
+		if l.Key && canDecide && l.Count > rows[best].Count {
+			best = i
+		}
+	}
+	return best
 }
 
 // keepSymptoms adds symptoms to rows, which are sorted with the strongest first, so that no layout drops them. They

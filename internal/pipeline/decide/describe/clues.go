@@ -31,6 +31,9 @@ func describeClues(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	}
 	for _, clue := range inc.Clues {
 		e := newEvidence(c.Scope, clue.Line)
+		if clue.Kind == finding.FirstTime && inc.From.Sub(clue.Line.At) > time.Minute {
+			clue.Kind = finding.LongBefore
+		}
 		if e.Note = clueNotes[clue.Kind]; clue.Former != nil {
 			which := "previous"
 			if clue.Former.At.After(clue.Line.At) {

@@ -45,6 +45,7 @@ func TestFindings_Evidence(t *testing.T) {
 		{"the first three and the last", lines("failed 1 9 1"), "1 2 3x6 9"},
 		{"a line is quoted under one signature", lines("failed+notice 1 9 1", asRule("quorum"), onlyFirst, incident()), "1x9*"},
 		{"repeats are counted in the record", lines("failed 1 9 1", onlyFirst, incident()), "1x9"},
+		{"an error is quoted at its first line", lines("failed 1 9 1", incident(), func(c *finding.Linked) { c.Lines = c.Lines[1:2] }), "1x9"},
 		{"but not after the incident", lines("failed 1 12 1", onlyFirst, incident()), "1x10"},
 		{"another error is another kind", lines("failed 1 5 1; failed 4 | no space left"), "1 2 3x2 6 5"},
 		{"a second message is quoted once", lines("failed 0 | service a; failed 1 3 1 | service b"), "1 2x3*"},

@@ -96,12 +96,20 @@ func (r clueRanker) pointsOf(c finding.Clue) int {
 	case c.Kind == finding.DifferentStart:
 	case isKnown && c.Kind != finding.FirstTime: // most likely one more symptom
 		return 0
+	case isKnown && r.distance(c) > event.Nearby && r.isOftenHarmless(c.Line) && !r.namesIncident(c.Line):
+		return 0
 	case isKnown: // it has been judged, and was not found to be the cause
 		points--
 	case r.isUnknownProblem(c.Line):
 		points++ // nothing else in the answer would show it
 	}
 	return points
+}
+
+// isOftenHarmless reports whether healthy networks also log a line, as they do the handshake of a port scanner.
+func (r clueRanker) isOftenHarmless(line *event.Match) bool {
+	return generic.Every(r.Rules.Match(finding.Parse(line.Text)),
+		func(m *event.Match) bool { return r.Rules.Signature(m.Signature).HarmlessNote != "" })
 }
 
 // namesIncident reports whether the message of a line has one of r.names, other than that of its own node.
