@@ -131,7 +131,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
 		steps, _ := at.selectSteps(at.offered(r.Steps.Get()), lineAdvice)
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
-		namesCause = len(confirmed) > 0 || r.Class != "" && r.Class != Refused && r.Class != Silence
+		namesCause = len(confirmed) > 0 || r.Class.NamesCause()
 		at.settle(string(ErrorUnknown), logic.No)
 		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.isFor(PeerErrorUnknown) }) {
 			at.settle(string(PeerErrorUnknown), logic.No) // asking once is enough
@@ -151,11 +151,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Summary = ""
 		at.settle(string(ErrorUnknown), logic.No)
 	}
-	meaning := sig.Meaning.Get()
-	if at.Resolved {
-		meaning = cmp.Or(sig.ResolvedMeaning, meaning)
-	}
-	m.Summary = strings.TrimSpace(Fill(meaning, value) + " " + m.Summary)
+	m.Summary = sig.summary(m.Summary, at.Resolved, value)
 	if words := at.wordsOfUnprovenBug(sig); words != "" {
 		writer := cmp.Or(componentNouns[sig.Program], "process")
 		if at.Anonymous {
@@ -186,6 +182,22 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	}
 	return m
 }
+
+// summary returns the meaning of s, followed by that of its error, in the tense that suits the incident.
+func (s *Signature) summary(ofError string, resolved bool, value ValueFunc) string {
+	meaning := Fill(s.Meaning.Get(), value)
+	switch {
+	case resolved && s.ResolvedMeaning != "":
+		meaning, ofError = Fill(s.ResolvedMeaning, value), textutil.Retell(ofError)
+	case resolved && s.Bug == nil: // a bug outlasts its incident
+		meaning = textutil.Retell(meaning)
+		ofError = textutil.RetellAfter(meaning, ofError)
+	}
+	return strings.TrimSpace(meaning + " " + ofError)
+}
+
+// NamesCause reports whether an error of this class says what is wrong, and not only that a connection failed.
+func (c Class) NamesCause() bool { return c != "" && c != Refused && c != Silence }
 
 // offered returns the steps that are for the version of the line, and that change nothing if none may.
 func (l *LineContext) offered(list []RemediationStep) []RemediationStep {

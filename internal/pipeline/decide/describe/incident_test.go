@@ -28,6 +28,22 @@ func TestIncidentDuration(t *testing.T) {
 	})
 }
 
+func TestIncidentDuration_AnotherErrorFollows(t *testing.T) {
+	lasted := func(next rules.Class) any {
+		edges := []finding.Edge{
+			{Class: rules.Trust, Line: &event.Match{LastAt: minute(2)}},
+			{Class: next, Line: &event.Match{LastAt: minute(6)}},
+		}
+		inc := &finding.Incident{Fault: &finding.Fault{Edges: edges[:1]}, Members: []*finding.Failure{{}}}
+		inc.From, inc.Until, inc.Lead().Edges = stamp(0), stamp(6), edges
+		return incidentDuration(inc)
+	}
+	check(t, []row{
+		{"with a cause of its own", lasted(rules.DNS), "at least 2m"},
+		{"which may have the same cause", lasted(rules.TLS), "about 6m"},
+	})
+}
+
 func TestFindings_Headline(t *testing.T) {
 	// The log of c9 makes the names of nodes meaningful.
 	headline := func(log string, options ...option) any {

@@ -1,0 +1,25 @@
+package textutil
+
+import (
+	"cmp"
+	"testing"
+)
+
+func TestRetell(t *testing.T) {
+	for text, want := range map[string]string{
+		"": "",
+		"The key is old, so signed tokens do not work.":     "The key was old, so signed tokens did not work.",
+		"The token does not have the claim that is needed.": "The token did not have the claim that is needed.",
+		"The disk is full. Logs are kept. It cannot start.": "The disk was full. Logs are kept. It could not start.",
+		"It cannot dial (host is down): network is down.":   "It could not dial (host is down): network is down.",
+		"The router is up and rejects dials.":               "At the time: The router is up and rejects dials.",
+		"Every intercepted name fails.":                     "At the time: Every intercepted name fails.",
+		"The router logged `token is expired`.":             "",
+		"The host, or a firewall, rejected the dials.":      "",
+		"The router has since started.":                     "",
+	} {
+		if got := Retell(text); got != cmp.Or(want, text) {
+			t.Errorf("%q became %q", text, got)
+		}
+	}
+}
