@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -50,24 +51,51 @@ func (d *draft) selectForResolved() {
 	if len(d.Remediation) == 0 {
 		d.prepend(check...)
 	}
-	if len(d.Remediation) == 0 || !d.showsWhatChanged() {
+	if len(d.Remediation) == 0 || !d.showsWhatChanged() && !d.namesCause() {
 		d.prepend(d.investigation()...)
 	}
 }
 
-// checkForRecurrence returns the check with which the plan begins, if it does, as a step for the next occurrence. If
-// the cause is open, the possible causes have their own checks.
+// checkForRecurrence returns a step for the next occurrence: the check with which the plan begins or, failing that, the
+// one of the confirmed cause.
 func (d *draft) checkForRecurrence() []diagnosis.Step {
-	if len(d.Remediation) == 0 || len(d.Alternatives) > 0 && d.EstablishedCause() == "" {
+	steps := slices.DeleteFunc(slices.Clone(d.Remediation), withPurpose(diagnosis.ToRestore))
+	for _, st := range slices.Concat(steps[:min(1, len(steps))], d.checkOfCause()) {
+		if st.Purpose == diagnosis.ToCheck && st.Recipe == nil && !strings.HasPrefix(st.Do, "If ") {
+			st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
+			return []diagnosis.Step{st}
+		}
+	}
+	return nil
+}
+
+// checkOfCause returns the check of a signature's confirmed cause, if that is an instruction and not an observation.
+func (d *draft) checkOfCause() []diagnosis.Step {
+	m := d.Advice.Meaning
+	if m == nil || d.Advice.Fault != nil || len(m.Causes) == 0 || !m.Causes[0].Confirmed {
 		return nil
 	}
-	st := d.Remediation[0]
-	standsAlone := st.Command != "" && st.Recipe == nil && !strings.HasPrefix(st.Do, "If ")
-	if st.Purpose != diagnosis.ToCheck || !standsAlone {
+	check := m.Causes[0].Check
+	if verb, _, _ := strings.Cut(check, " "); verb != "run" && verb != "compare" {
 		return nil
 	}
-	st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
-	return []diagnosis.Step{st}
+	return []diagnosis.Step{{Do: check, Purpose: diagnosis.ToCheck}}
+}
+
+// namesCause reports whether the answer says what was wrong, and not only what failed.
+func (d *draft) namesCause() bool {
+	c := d.Finding
+	switch {
+	case d.Advice.Unconfirmed:
+		return false
+	case c.Kind == finding.Signature && d.EstablishedCause() != "":
+		return true
+	case c.Incident != nil && c.Incident.Lead().Class != "":
+		return c.Incident.Lead().Class.NamesCause()
+	case d.Advice.Fault != nil:
+		return len(d.Alternatives) == 0
+	}
+	return !c.Symptom
 }
 
 // showsWhatChanged reports whether the answer has the line of a known cause, or an edit as the failures ended. A

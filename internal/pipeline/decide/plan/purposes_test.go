@@ -6,6 +6,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 func TestSelectForResolved_AfterRecovery(t *testing.T) {
@@ -36,4 +37,19 @@ func TestSelectForResolved_KeepsTheFirstCheck(t *testing.T) {
 		return len(d.Remediation) == 1 && d.Remediation[0].Do == "If it recurs, list the locks."
 	}
 	check(t, []row{{"a check", isKept(diagnosis.ToCheck), true}, {"but no repair", isKept(diagnosis.ToRepair), false}})
+}
+
+func TestSelectForResolved_ChecksTheConfirmedCause(t *testing.T) {
+	isOnlyStep := func(cause rules.Cause) any {
+		d := draft{Described: finding.Described{Finding: linked("failed 0")}}
+		d.Status, d.Remediation = diagnosis.Resolved, []step{{Do: "Free some space.", Purpose: diagnosis.ToRepair}}
+		d.Advice.Meaning = &rules.Meaning{Causes: []rules.Cause{cause}}
+		d.selectForResolved()
+		return len(d.Remediation) == 1 && d.Remediation[0].Do == "If it recurs, "+cause.Check
+	}
+	check(t, []row{
+		{"an instruction", isOnlyStep(rules.Cause{Check: "run `df`.", Confirmed: true}), true},
+		{"but no observation", isOnlyStep(rules.Cause{Check: "writes fail.", Confirmed: true}), false},
+		{"and no open cause", isOnlyStep(rules.Cause{Check: "run `df`."}), false},
+	})
 }
