@@ -209,6 +209,13 @@ func TestVerdict_NamesWhatTheLinesShow(t *testing.T) {
 		}
 		return log + goLine("10:00:00", "info", "still running")
 	}
+	idle := func(circuits int) (log string) {
+		for i := range circuits {
+			log += goLine(secondsAfterEight(i), "info", "removing idle circuit, idle time of 3m0s exceeds max idle time of 2m0s",
+				"circuitId", fmt.Sprint("c", i), "maxIdleTime", "2m0s")
+		}
+		return log
+	}
 	network := func(change func(dialLogs)) dialLogs {
 		logs := workingNetwork()
 		change(logs)
@@ -222,6 +229,9 @@ func TestVerdict_NamesWhatTheLinesShow(t *testing.T) {
 			dialLogs{"db1.log": start("08:00:00") + start("08:00:30") + start("08:01:00")},
 			dialLogs{"db1.log": start("08:00:00") + cLine("08:00:01", "INFO", "ziti_ctx[db1] connected to controller") +
 				cLine("08:01:00", "INFO", "still running")}},
+		"idle-circuits-removed": {
+			network(func(l dialLogs) { l["ctrl1.log"] += idle(12) }),
+			network(func(l dialLogs) { l["ctrl1.log"] += idle(3) })},
 		"port-scan": {
 			network(func(l dialLogs) { l["ctrl1.log"] += probes("10.9.0.1"); l["router-a.log"] += probes("10.9.0.1") }),
 			network(func(l dialLogs) { l["ctrl1.log"] += probes("10.9.0.1"); l["router-a.log"] += probes("10.9.0.2") })},

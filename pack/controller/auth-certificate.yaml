@@ -235,31 +235,17 @@ signatures:
         command: '@show-clock'
         run-on: the controller's host
         for: clock-wrong
-      - check: >-
-          If the controller issued it and you cannot access the device, check which secondary factors its auth policy
-          requires.
-        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
-      - repair: >-
-          Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
-          `--secondary-req-ext-jwt-signer <id>` if the original policy requires them. It allows no password or external
-          JWT as the primary method.
-        command: ziti edge create auth-policy expired-{identityId} --primary-cert-allowed --primary-cert-expired-allowed
+      - repair: 'If the controller issued it and you cannot access the device, allow the certificate until it is renewed:'
+        warning: anyone with a copy of the expired certificate and its key can authenticate in the meantime.
         risky: true
-      - repair: >-
-          Assign the temporary policy, so that the client can authenticate and renew its certificate. Current versions
-          of ziti-edge-tunnel do so automatically.
-        command: ziti edge update identity {identityId} -P expired-{identityId}
-        warning: >-
-          anyone with a copy of the expired certificate and its key can authenticate until you restore the original
-          policy. Policies do not expire.
+        for: any
+      - recipe: recipe-allow-expired-certificate
+        with: {identity: '{identityId}', policy: '{authPolicyId}'}
         risky: true
-      - repair: Restore the original policy as soon as the device has renewed its certificate.
-        command: ziti edge update identity {identityId} -P {authPolicyId}
-        risky: true
-      - repair: Delete the temporary policy.
-        command: ziti edge delete auth-policy expired-{identityId}
-        warning: if the deletion is rejected, the identity still has the weaker policy. Restore the original first.
-        risky: true
+        for: any
+      - prevent: >-
+          Renew client certificates before they expire. Current versions of ziti-edge-tunnel renew one that the
+          controller issued, if they are online in its last 30 days.
     see-also: >-
       An expired CA produces different messages, from the earlier trust check. Current versions of ziti-edge-tunnel
       renew a controller-issued certificate once it has less than 30 days left, provided that they can authenticate. A C

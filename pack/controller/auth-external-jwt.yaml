@@ -125,16 +125,20 @@ signatures:
     retried: {}
     meaning: The controller rejected the token issued by the identity provider.
     causes:
-      - cause: No identity has the user's external ID.
+      - id: no-identity
+        cause: No identity has the user's external ID.
         check: '`identity not found by externalId` appears just before, with the ID.'
         confirmed-by: [error during authentication policy and identity lookup]
-      - cause: The token is missing the claim that identifies the user.
+      - id: claim-missing
+        cause: The token is missing the claim that identifies the user.
         check: compare the signer's claims property with the token.
         confirmed-by: [was not found in the claims]
-      - cause: The token's audience does not match the signer's.
+      - id: wrong-audience
+        cause: The token's audience does not match the signer's.
         check: compare `expectedAudience` with `tokenAudiences`.
         confirmed-by: [audience validation failed]
-      - cause: The user's auth policy does not allow this signer or any external JWT.
+      - id: signer-not-allowed
+        cause: The user's auth policy does not allow this signer or any external JWT.
         check: run `ziti edge list auth-policies`.
         confirmed-by: [primary external jwt processing failed on authentication policy]
         after: [write-authentication-policy]
@@ -144,7 +148,7 @@ signatures:
         check: look for a nearby message about resolving cert/jwks or about `kid`.
       - cause: No signer exactly matches the token's issuer, including any trailing slash.
         check: run `ziti edge list ext-jwt-signers`.
-      - cause: The token expired, or the clocks are skewed.
+      - cause: By the controller's clock, the token is outside its validity period.
         confirmed-by: [token is expired, used before issued]
     steps:
       - investigate: Find the reason in the `error` field.
@@ -160,10 +164,14 @@ signatures:
       - repair: If the identity's external ID is wrong, correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
+        for: not claim-missing or wrong-audience or signer-not-allowed
       - repair: If the user's auth policy does not allow this signer, assign one that does.
         command: ziti edge update identity {.name|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-      - repair: If all users are affected, correct the signer using the options in `--help`.
+        for: not claim-missing or wrong-audience or no-identity
+      - repair: If the token lacks a claim or audience that it should have, add it at the identity provider.
+        for: not no-identity or signer-not-allowed
+      - repair: If the signer's settings are wrong, correct them using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are

@@ -212,6 +212,7 @@ signatures:
     meaning: >-
       The identity exists, but its auth policy does not permit the certificate or password authentication it
       attempted.
+    resolved-meaning: The identity's auth policy did not permit the certificate or password authentication it attempted.
     causes:
       - cause: The policy was tightened, or the identity was assigned a stricter one.
         check: run `ziti edge list auth-policies 'id="<auth-policy-id>"'`.
@@ -238,6 +239,9 @@ signatures:
         warning: this allows passwords for every identity with the policy. In 2.0, it also clears its tags.
         for: not invalid-certificate-authentication
         risky: true
+      - investigate: Compare each auth policy with the methods that its identities use. `updatedAt` shows its last edit.
+        command: ziti edge list auth-policies -j
+        for: resolved
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 

@@ -75,6 +75,7 @@ signatures:
     harmless-note: This is expected while the requested host restarts.
     retried: {subject: [error]}
     meaning: The service is hosted, but not under the instance ID that the client dialed ({instance-id|none}).
+    resolved-meaning: The service was hosted, but not under the instance ID that the client dialed ({instance-id|none}).
     causes:
       - cause: >-
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
@@ -84,7 +85,7 @@ signatures:
       - cause: The host selected by `dialOptions.identity` or the SDK's identity dial option is offline.
         check: run `ziti edge list service terminators <name>`.
         if: {known: instance-id}
-      - cause: The requested instance ID is spelled differently from the host's.
+      - cause: The host binds with a different instance ID, or with none.
         check: compare it with the Identity column in `ziti edge list service terminators <name>`.
         if: {known: instance-id}
     steps:

@@ -176,7 +176,7 @@ diagnoses:
     title: 'Controller cannot listen: address already in use'
     layer: process
     headline: '{node} cannot listen on {taken.address}: address already in use'
-    resolved-headline: '{node} could not listen on {taken.address} and has since started'
+    resolved-headline: '{node} could not listen on {taken.address}'
     kind: fault
     severity: critical
     summary: Another process on {node} is already listening on {taken.address|the port}.

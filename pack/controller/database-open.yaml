@@ -24,7 +24,7 @@ signatures:
       - cause: The file is corrupt or is not a database.
         if: {text: [invalid database]}
       - id: permission-denied
-        cause: The service user cannot write the file, often because the controller was once run as root.
+        cause: The service user cannot write the file.
         if: {text: [permission denied]}
       - id: no-space-left
         cause: The volume is full or read-only.

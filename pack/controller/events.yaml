@@ -278,7 +278,7 @@ signatures:
     meaning: >-
       The event never reached its file or broker and is lost, leaving a gap in metrics, usage accounting or alerts.
     causes:
-      - cause: The disk is full, often with old event files, which are kept indefinitely unless `maxbackups` is set.
+      - cause: The disk is full. Old event files are kept indefinitely unless `maxbackups` is set.
         check: run `ls -lh` on the directory configured under `events`.
         confirmed-by: [no space left on device]
       - id: queue-full

@@ -551,7 +551,7 @@ signatures:
       The message shows the channel (`agent`, `ctrl` or `mgmt`), the operation and, in parentheses, the reason that
       the caller also received.
     causes:
-      - cause: The write queue is full, typically after a restart with many hosted services.
+      - cause: The write queue is full.
         check: the messages stop within minutes.
         if: {text: [(server too busy)]}
     steps:

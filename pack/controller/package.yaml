@@ -238,7 +238,7 @@ signatures:
       - 'WARN: systemd not available, skipping cluster initialization' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
     meaning: The controller is configured, but it has no default administrator or cluster members, so no one can log in.
     causes:
-      - cause: The controller did not start in time, often because of a configuration error.
+      - cause: The controller did not start in time.
         check: run `journalctl -u ziti-controller`.
         confirmed-by: [agent did not become available]
       - cause: No administrator password was provided.

@@ -458,13 +458,13 @@ diagnoses:
     summary: 'Both sides kept running, but their connections timed out or had no route. {voter-count}'
     cause: A controller that is cut off from the majority has no leader and accepts no writes.
     remedy:
-      - repair: >-
-          Restore the path between the controllers: check firewalls and security groups for the control port, then
-          routes and MTU. They catch up automatically.
-        warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
       - check: Test the connection to {link.peer,peer|the peer}.
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
         run-on: '{link.member,node}'
+      - repair: >-
+          If the test fails, restore the path between the controllers: check firewalls and security groups for the
+          control port, then routes and MTU. They catch up automatically.
+        warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
       - check: If the path is open but the test fails, check that the controller is running and listening there.
         command: '@status ziti-controller; @show-ports'
         run-on: "{link.peer,peer|the other controller's host}"

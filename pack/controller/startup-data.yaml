@@ -16,7 +16,7 @@ signatures:
     capture: [dir, snapshotDir, error]
     meaning: The controller exits because it cannot open `raft.db` or `snapshots` in `cluster.dataDir`.
     causes:
-      - cause: The files are owned by root, often because a command was run as root.
+      - cause: The service user lacks permission to open the files.
         check: run `ls -l DATADIR`.
         if: {text: [permission denied]}
       - cause: The disk is full or mounted read-only.

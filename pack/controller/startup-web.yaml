@@ -26,7 +26,7 @@ signatures:
     causes:
       - cause: A setting, file or certificate is invalid.
         check: read the error after its last colon.
-      - cause: The service user cannot read a file, often because a command was run as root.
+      - cause: The service user cannot read a file.
         check: run `ls -l` on the file named in the error.
         if: {text: [permission denied]}
       - cause: A second controller or another process is using the port.
@@ -108,7 +108,7 @@ signatures:
       address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
     causes:
       - id: address-already-in
-        cause: Another process, often a second controller, is using the port.
+        cause: Another process is using the port.
         check: find the process with `sudo ss -ltnp 'sport = :1280'` and its service with `systemctl status <pid>`.
         if: {text: [address already in use]}
       - cause: >-

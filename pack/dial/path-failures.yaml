@@ -182,7 +182,7 @@ diagnoses:
       {link.since}. {link.cut| }
     resolved-summary: >-
       The link from {link.from|one router} to {link.to|another} dropped and recovered {link.times} times after
-      {link.since}, which points to packet loss or a firewall timeout on the path. {link.cut| }
+      {link.since}. {link.cut| }
     remedy:
       - check: Measure packet loss between the routers for several minutes.
         command: mtr --report -c 300 "${PEER:?the hostname of the other router}"

@@ -217,10 +217,10 @@ signatures:
         - {field: msg, regex: 'first resolver: (\d+(?:\.\d+){3})'}
     meaning: The tunneler's nameserver is not registered, so intercepted hostnames do not resolve on this host.
     causes:
-      - cause: The tunneler's user cannot write the file, and systemd-resolved is not available instead.
+      - cause: The tunneler is not using systemd-resolved, and its user cannot write the file.
         check: run `ls -l /etc/resolv.conf`.
         confirmed-by: ['cmd{sed', Permission denied, run as 'root']
-      - cause: Reading or writing the file failed, for example because the disk is full.
+      - cause: Reading or writing the file failed.
         check: run `df -h /etc`.
         if: {text: [EOF received, Backup location]}
       - {id: backup-location, if: {text: [Backup location, while restoring file]}}
@@ -241,6 +241,9 @@ signatures:
           tunneler.
         run-on: the client
         warning: running as root gives the tunneler full privileges on the host.
+      - prevent: Keep systemd-resolved enabled, so that the tunneler does not need to edit /etc/resolv.conf.
+        run-on: the client
+        for: resolved
     samples:
       match:
         - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
@@ -309,6 +312,7 @@ signatures:
       - no IPs available after scanning entire pool # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
     capture: [count]
     meaning: Every intercepted hostname needs an address from the pool, so additional names do not resolve.
+    resolved-meaning: The pool had no address left, so additional intercepted hostnames did not resolve.
     causes:
       - cause: The range in `--dns-ip-range` or `ZITI_DNS_IP_RANGE` is too small.
       - cause: Clients are querying a very large number of names in a wildcard domain.

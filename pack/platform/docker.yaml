@@ -103,7 +103,7 @@ signatures:
       - 'Error starting userland proxy: listen tcp4 %s: bind: address already in use' # dockerd
     meaning: Docker could not bind the port on the host, so the container did not start.
     causes:
-      - cause: Another container has the port, often an earlier quickstart or a duplicate.
+      - cause: Another container has the port.
         check: run `docker ps`.
         if: {text: [port is already allocated]}
       - id: address-already-in

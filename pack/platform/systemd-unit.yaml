@@ -12,16 +12,19 @@ signatures:
       - status=203/EXEC # systemd 252
       - Failed at step EXEC spawning %s # systemd 252
       - Failed to locate executable %s # systemd 252
+    capture:
+      binary: {field: text, regex: '(?:spawning|locate executable) (/[^\s:]+)'}
     meaning: The process never started, so it logged nothing.
     causes:
       - id: no-such-file
-        cause: The binary was removed, or `ExecStart` points to an old version's directory.
+        cause: The `ExecStart` binary or its interpreter does not exist.
         check: run `systemctl cat <unit> | grep ExecStart`, then `ls -l` on that path.
         if: {text: [No such file or directory]}
       - id: permission-denied
-        cause: >-
-          The binary is not executable, or SELinux blocks it because it is in a home directory, as with the
-          quickstart.
+        cause: The service user lacks execute permission on the binary or a parent directory.
+        check: run `namei -l <binary>`.
+        if: {text: [Permission denied]}
+      - cause: SELinux blocks the binary, as it does in a home directory.
         check: run `ls -lZ <binary>` and `sudo ausearch -m avc -ts recent`.
         if: {text: [Permission denied]}
       - id: exec-format-error
@@ -29,7 +32,11 @@ signatures:
         check: compare `uname -m` with `file <binary>`.
         if: {text: [Exec format error]}
     steps:
-      - repair: Make the binary executable for the service user.
+      - check: Check the mode, owner and SELinux label of the binary.
+        command: ls -lLZ {binary|the ExecStart path}
+        run-on: the affected host
+        for: permission-denied
+      - repair: If the mode is wrong, make the binary executable for the service user.
         for: permission-denied
       - repair: Install the build for this host's CPU architecture.
         for: exec-format-error

@@ -330,7 +330,7 @@ signatures:
     program: controller
     operation: forward data
     texts:
-      - removing idle circuit, idle time of %s exceeds max idle time of %s # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
+      - {text: 'removing idle circuit, idle time of %s exceeds max idle time of %s', level: info} # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
       - service for circuit gone, removing idle circuit # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
     capture: [circuitId, routerId, idleTime, maxIdleTime]
     harmless-note: This is expected when the service has an idle timeout.
@@ -376,3 +376,29 @@ signatures:
       - investigate: If many appear together, check for a recent router restart.
     see-also: Several of these messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
     references: ["https://github.com/openziti/ziti/issues/3337"]
+
+diagnoses:
+  - id: idle-circuits-removed
+    title: Controller removed circuits that exceeded maxIdleTime
+    program: any
+    kind: client
+    severity: info
+    summary: >-
+      {node} removed {idle.count} circuits that were idle for longer than their service's `maxIdleTime` ({limit}),
+      which may be intended.
+    cause: Removing a circuit closes the application's connection.
+    remedy:
+      - investigate: If users lose idle sessions, find the service by its `maxIdleTimeMillis`.
+        command: ziti edge list services 'limit none' -j
+      - prevent: To keep such sessions, enable keepalives in the application, or raise the service's `maxIdleTime`.
+    confirm:
+      - command: ziti edge list services 'limit none' -j
+        expect: a service whose `maxIdleTimeMillis` is not 0
+    alternatives:
+      - cause: The applications had abandoned these connections.
+        check: no user reports a dropped session.
+    references: ["https://github.com/openziti/ziti/blob/main/controller/handler_ctrl/circuit_confirmation.go"]
+    when:
+      - confidence: certain
+        steps:
+          - {see: circuit-closed-for-idleness, at: node, as: idle, where: {maxIdleTime: "!"}, bind: {maxIdleTime: limit}, times: 10, in: 1h}

@@ -113,6 +113,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: The controller rejects the router's client certificate, which has expired.
+    resolved-summary: The router could not authenticate with its expired certificate.
     cause: A router renews its certificate over the control channel, so it cannot renew an expired one.
     remedy:
       - repair: If the clock is ahead of the real time, correct it instead of re-enrolling.
@@ -194,6 +195,8 @@ diagnoses:
     resolved-headline: 'Two hosts used the identity of router {named.routerName,one.router}'
     summary: >-
       The same router ID connects from {one.host} and {two.host} in turn, and each replaces the other's control channel.
+    resolved-summary: >-
+      The same router ID connected from {one.host} and {two.host} in turn, and each replaced the other's control channel.
     remedy:
       - investigate: Find out which of {one.host} and {two.host} is the copy.
       - repair: Stop the router, and keep it from starting again.

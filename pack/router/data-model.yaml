@@ -121,8 +121,7 @@ signatures:
         confirmed-by: [token is expired]
       - id: key-missing
         cause: >-
-          The router is missing the issuing controller's signing key, because its data model is stale or the
-          controller is new.
+          The router is missing the issuing controller's signing key.
         check: only tokens from one controller fail.
         if: {text: [public key not found]}
       - cause: There is clock skew between the router and the controller.

@@ -345,6 +345,8 @@ signatures:
 diagnoses:
   - id: router-enrolment-unfinished
     title: Router re-enrollment was started but not completed
+    headline: Re-enrollment of router {router} was started but not completed
+    resolved-headline: Router {router} was rejected until its re-enrollment was completed
     layer: control
     program: any
     kind: fault

@@ -65,8 +65,7 @@ signatures:
         if: {state: connect-fails}
       - id: eof
         cause: >-
-          The peer closed the connection because the dial reached the wrong router or this router could not be
-          verified.
+          The connection was closed from the remote end.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
       - id: expired

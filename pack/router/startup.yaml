@@ -24,7 +24,7 @@ signatures:
       - cause: The paths are relative, and the router started in a different directory.
         check: compare the path in `error` with `systemctl show ziti-router -p WorkingDirectory`.
       - id: permission-denied
-        cause: The service account cannot read the files, for example because enrollment ran as root.
+        cause: The service account cannot read the files.
         check: run `ls -l` on the files.
         if: {text: [permission denied]}
       - cause: A file is empty or truncated, for example because the disk filled up.
@@ -369,7 +369,7 @@ signatures:
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: The router could not listen for links from other routers, and exited.
     causes:
-      - cause: Another process, often a second router, is using the port.
+      - cause: Another process is using the port.
         check: run `sudo ss -ltnp`.
         confirmed-by: [address already in use]
       - cause: The address in `link.listeners.bind` does not exist on this host or is not up yet at boot.

@@ -69,7 +69,7 @@ signatures:
       MFA settings meant for people.
     retried: {limit: 1h, once: true}
     meaning: The identity has no services until the user submits a code.
-    resolved-meaning: The identity had no services until the user submitted a code.
+    resolved-meaning: The identity had no services while it was waiting for a code.
     causes:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.
         confirmed-by: [Mfa auth event]

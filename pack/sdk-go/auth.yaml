@@ -364,7 +364,7 @@ signatures:
       - cause: The allowed routers are down or disconnected from the controller.
         check: review the Online column of `ziti edge list edge-routers`.
         if: {state: router-offline}
-      - cause: The identity has no edge router policy, or the service has no service edge router policy.
+      - cause: The router policies do not allow an online router for both.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         headline: 'No edge router is available to {subject}: the router policies no longer allow one'
     steps:

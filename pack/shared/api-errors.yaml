@@ -30,6 +30,11 @@ signatures:
         for: peer-error-unknown
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
+      - repair: >-
+          If the identity no longer exists, enroll the client with a new one. For zrok, disable the environment and
+          enable it again.
+        warning: disabling a zrok environment deletes its shares, including reserved ones.
+        risky: true
     samples:
       match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
 

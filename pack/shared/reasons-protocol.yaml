@@ -340,7 +340,7 @@ reasons:
       - cause: A proxy, captive portal or the wrong server returned an HTML page.
         check: run `curl -i` on the same URL.
         if: {text: ["'<'"]}
-      - cause: The file or response is empty or truncated, for example because the disk filled up.
+      - cause: The file or response is empty or truncated.
         check: run `ls -l <file>`.
         if: {text: [unexpected end]}
       - cause: A manual edit introduced a syntax error, such as a stray comma or quote.

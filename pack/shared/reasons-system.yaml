@@ -12,7 +12,7 @@ reasons:
     meaning: The operating system denied the operation to the user that the process runs as.
     see-also: On Linux, this error on `connect` or a UDP `write` comes from a local firewall rule.
     causes:
-      - cause: Another user owns the file or a parent directory, often because a command was run as root.
+      - cause: The process lacks permission for the file or a parent directory.
         check: run `namei -l <path>` and `systemctl show <unit> -p User`.
         if: {text: [open, mkdir], only-for: [linux, macos]}
       - cause: The process lacks the capability to bind a port below 1024.

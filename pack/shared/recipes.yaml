@@ -826,6 +826,33 @@ recipes:
       - do: Confirm that the router is listed as online. If it is, no further step is needed.
         command: ziti edge list edge-routers 'true limit none'
 
+  - id: recipe-allow-expired-certificate
+    title: Allow an expired client certificate until it is renewed
+    purpose: repair
+    summary: Give one identity a temporary auth policy, so that its client can authenticate and renew its certificate.
+    requires:
+      - Log in as an administrator with `ziti edge login`.
+    steps:
+      - do: Check which secondary factors the identity's auth policy requires.
+        command: ziti edge list auth-policies 'id="{policy|the ID of the original auth policy}"' -j
+      - do: >-
+          Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
+          `--secondary-req-ext-jwt-signer <id>` if the original policy requires them. It allows no password or external
+          JWT as the primary method.
+        command: ziti edge create auth-policy expired-{identity|the identity ID} --primary-cert-allowed --primary-cert-expired-allowed
+      - do: >-
+          Assign the temporary policy, so that the client can authenticate and renew its certificate. Current versions
+          of ziti-edge-tunnel do so automatically.
+        command: ziti edge update identity {identity|the identity ID} -P expired-{identity|the identity ID}
+        warning: >-
+          anyone with a copy of the expired certificate and its key can authenticate until you restore the original
+          policy. Policies do not expire.
+      - do: Restore the original policy as soon as the device has renewed its certificate.
+        command: ziti edge update identity {identity|the identity ID} -P {policy|the ID of the original auth policy}
+      - do: Delete the temporary policy.
+        command: ziti edge delete auth-policy expired-{identity|the identity ID}
+        warning: if the deletion is rejected, the identity still has the weaker policy. Restore the original first.
+
   - id: recipe-remove-debug-admin
     title: Remove the debug administrator after regaining access
     purpose: repair
