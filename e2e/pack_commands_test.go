@@ -50,7 +50,8 @@ const moreVerbs = `
   - {verb: "ziti agent list"}
   - {verb: "ziti edge create edge-router-policy", min: 1, max: 1, flags: [--identity-roles, --edge-router-roles]}
   - {verb: "ziti edge create service-edge-router-policy", min: 1, max: 1, flags: [--service-roles, --edge-router-roles]}
-  - {verb: "ziti edge create auth-policy", min: 1, max: 1, flags: [--primary-cert-allowed, --primary-cert-expired-allowed]}
+  - {verb: "ziti edge create auth-policy", min: 1, max: 1,
+     flags: [--primary-cert-allowed, --primary-cert-expired-allowed]}
   - {verb: "ziti edge delete auth-policy", min: 1, max: -1}
   - {verb: "ziti edge update identity", min: 1, max: 1, flags: [-P]}
   - {verb: "ziti edge delete identity", min: 1, max: -1}

@@ -13,7 +13,8 @@ var (
 	// proseWord matches a word with the space after it. Quoted text is part of one word, so that it never changes.
 	proseWord = regexp.MustCompile("(?:\"[^\"]*\"|`[^`]*`|\\([^)]*\\)|\\S)+\\s*")
 	// stillTrue matches a sentence about the logs themselves, a requirement, or the time since the incident.
-	stillTrue = regexp.MustCompile(`^The (error|message) |\b(requires|must|since|now|shows?|says?|means|suggests|recovered)\b`)
+	stillTrue = regexp.MustCompile(
+		`^The (error|message) |\b(requires|must|since|now|shows?|says?|means|suggests|recovered)\b`)
 
 	irregularPast = strings.Fields("was were had could did became began fell found gave got kept left lost made " +
 		"met ran saw sent shut took went wrote")
@@ -79,7 +80,8 @@ func splitClauses(words []string) (clauses [][]string) {
 		if slices.Contains(conjunctions, w) && !joinsNouns || strings.HasSuffix(before, "; ") {
 			clauses, start = append(clauses, words[start:i]), i
 		}
-		if strings.HasSuffix(before, ": ") { // an error follows, which counts as one word
+		// An error or a comparison with the general case keeps its tense, so it counts as one word.
+		if strings.HasSuffix(before, ": ") || w == "as" && strings.HasSuffix(before, ", ") {
 			return append(clauses, slices.Concat(words[start:i], []string{strings.Join(words[i:], "")}))
 		}
 	}

@@ -16,6 +16,7 @@ func TestRetell(t *testing.T) {
 		"Every intercepted name fails.":                     "At the time: Every intercepted name fails.",
 		"The router logged `token is expired`.":             "",
 		"The host, or a firewall, rejected the dials.":      "",
+		"Dials were refused, as they are when it is down.":  "",
 		"The router has since started.":                     "",
 	} {
 		if got := Retell(text); got != cmp.Or(want, text) {
