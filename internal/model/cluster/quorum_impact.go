@@ -84,7 +84,7 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		if what == diagnosis.ImpactStop && len(st.raft.MissingMembers()) == 0 && len(st.raft.set.Nodes) < 2 {
 			return "" // a standalone controller
 		}
-		return "The logs do not show the voters, so check the member list first."
+		return "No log lists all voters, so check the member list first."
 	}
 	at := slices.IndexFunc(st.voters, func(v voter) bool {
 		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)

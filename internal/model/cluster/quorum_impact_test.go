@@ -40,7 +40,7 @@ func TestQuorumRisks(t *testing.T) {
 		{"unknown member", three, []diagnosis.Step{{Impact: stop, Member: "ctrl9"}, {Impact: stop, Member: "x:1"}}, []string{"do not show whether this member is a voter", "do not show whether this member is a voter"}},
 		{"one that is known by its address", three, []diagnosis.Step{{Impact: stop, Member: "b:1"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"the only copy", append([]string{"applied@b 5s index=21 type=Update"}, three...), []diagnosis.Step{{Impact: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
-		{"a member without a log", append([]string{"peer-connected@a 5s peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"do not show the voters"}},
+		{"a member without a log", append([]string{"peer-connected@a 5s peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"No log lists all voters"}},
 		{"all were stopped before the logs were taken", slices.Concat(three, []string{"stopping@a 95s", "stopping@b 96s", "stopping@c 97s"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"all affected nodes", three, []diagnosis.Step{{Impact: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
 	} {
