@@ -34,7 +34,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: "Every terminator of {f.services} is on {f.routers}, which is offline."
-    cause: Dials fail until one of the terminating routers reconnects to the controller.
+    cause: A terminator takes no dials until its router reconnects to the controller.
     remedy:
       - repair: Start the router if it is stopped.
         command: '@start ziti-router'
@@ -58,9 +58,10 @@ diagnoses:
         summary: "Every terminator of {f.services} is on one of the offline routers {f.routers}."
         steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: ">1", unfiltered: "true"}}]
       - confidence: likely
+        headline: "Every listed terminator of {f.services} is on an offline router"
         summary: >-
-          Every listed terminator of {f.services} is on an offline router: {f.routers}. The list does not show whether
-          it had a filter.
+          The router list shows {f.routers} as offline. If the terminator list had a filter, there may be other
+          terminators.
         steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {unfiltered: "false"}}]
 
   - id: listed-routers-all-offline
