@@ -30,7 +30,10 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	crowded := map[string]bool{"all-moved-v2.0.3": true, "standalone-is-added-v1.5.4": true}
+	crowded := map[string]bool{
+		"all-moved-v2.0.3": true, "standalone-is-added-v1.5.4": true,
+		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true,
+	}
 	seen := 0
 	for _, dir := range dirs {
 		_, l, last := loadTUI(t, false, nil, dir)
