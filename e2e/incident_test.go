@@ -74,7 +74,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 		},
 		"a name that nobody resolves": {
 			map[string][]phase{"a": {apiFails(180, 240, noName)}, "b": {apiFails(180, 240, noName)}},
-			[]string{"The hostname of controller ctrl.test does not resolve, from 11:00"},
+			[]string{"a and b cannot resolve the hostname of controller ctrl.test, from 11:00"},
 		},
 		"one observer of many targets is blamed": {
 			map[string][]phase{"a": {

@@ -173,8 +173,8 @@ signatures:
       - {id: username, if: {field: [username]}}
     steps:
       - investigate: >-
-          Find out who disabled the identity and why. A password lockout is logged as `max attempts exceeded`, and a
-          temporary one ends at `disabledUntil`.
+          Find out who disabled the identity and why. After a lockout (`max attempts exceeded`), correct or stop the
+          client that sends the wrong password, or it will cause another. A temporary lockout ends at `disabledUntil`.
       - repair: >-
           If failed passwords caused a lockout, restart the controller first, or the next login will lock it again.
         command: '@restart ziti-controller'
@@ -287,7 +287,7 @@ signatures:
       - could not decode salt # controller/model/authenticator_mod_updb.go, from 1.6.2
       - could not authenticate, authenticator lookup by username errored # controller/model/authenticator_mod_updb.go
     capture: [username, identityId, authenticatorId]
-    meaning: The user's stored password record is unreadable, so even the correct password fails.
+    meaning: The controller could not look up or decode the user's password record, so even the correct password fails.
     causes:
       - cause: The record is corrupt or was edited manually.
         check: only this `username` is affected.

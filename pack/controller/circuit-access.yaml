@@ -88,6 +88,8 @@ signatures:
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
         for: not tunnel-create
         risky: true
+      - investigate: Find out who changed an edge router policy, a service edge router policy or a role attribute.
+        for: resolved
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
@@ -301,8 +303,7 @@ signatures:
     harmless:
       - {stop: 30s}
     retried: {}
-    meaning: >-
-      The policy lookup failed, so the controller rejected the dial or bind. The policies themselves are not at fault.
+    meaning: The policy lookup failed, so the controller rejected the dial or bind without evaluating the policies.
     causes:
       - cause: The database is closed for a shutdown or snapshot restore.
         check: read `error` and the controller's other messages from the same second.

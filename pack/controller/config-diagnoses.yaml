@@ -10,7 +10,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} could not load its configuration and did not start ({bad.error}).'
-    cause: The file has a YAML syntax error or an invalid value.
+    cause: The file has a YAML syntax error, or a missing or invalid value.
     resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}

@@ -327,7 +327,7 @@ signatures:
         - '{"channelType":"link","file":"github.com/openziti/ziti/router/handler_link/bind.go:196","func":"github.com/openziti/ziti/router/handler_link.(*heartbeatCallback).checkHeartBeat","level":"error","msg":"heartbeat not received in time, closing router link connection","time":"2026-11-22T19:36:45.411Z"}'
 
   - id: peer-did-not-say-who
-    title: Peer connection is missing its ID, address or version
+    title: Peer connection has no valid ID, address or version
     category: controllers
     severity: warning
     program: controller

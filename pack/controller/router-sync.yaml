@@ -18,9 +18,7 @@ signatures:
     capture: [routerName, routerId, routerChannelIsOpen]
     harmless-note: One occurrence per reconnect is expected.
     retried: {subject: [routerId]}
-    meaning: >-
-      The router disconnected or stopped responding during setup. The controller does not advertise it to clients
-      until the exchange succeeds.
+    meaning: The controller does not advertise the router to clients until the exchange succeeds.
     causes:
       - cause: The router restarted or lost its connection.
         check: 'it reconnects within seconds, followed by `exiting synchronization, final status: SYNC_DONE`.'

@@ -65,18 +65,15 @@ diagnoses:
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: mfa}}]}]
 
   - id: dial-not-offered
-    title: No Dial policy grants the client access to the service
+    title: Client has no Dial access to the service
     layer: bind
-    headline: "No Dial policy grants {dial.client} access to service {dial.service}"
-    resolved-headline: "No Dial policy granted {dial.client} access to service {dial.service}"
+    headline: "{dial.client} has no Dial access to service {dial.service}"
+    resolved-headline: "{dial.client} had no Dial access to service {dial.service}"
     program: any
     kind: fault
     severity: error
-    summary: >-
-      {dial.service} is not in the service list of {dial.client|the client}, so its tunneler does not intercept it.
-    resolved-summary: >-
-      {dial.service} was not in the service list of {dial.client|the client}, so its tunneler did not intercept it.
-    cause: The service's traffic never reaches the overlay.
+    summary: "{dial.service} is not among the services that {dial.client|the client} may dial."
+    resolved-summary: "{dial.service} was not among the services that {dial.client|the client} could dial."
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
@@ -85,10 +82,15 @@ diagnoses:
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
         risky: true
+      - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
     alternatives:
+      - cause: No Dial policy grants the identity access.
+        check: "the policy advisor shows `Dial: N`."
+      - cause: The service was deleted, or its name is misspelled.
+        check: the policy advisor does not find it.
       - cause: The client has not refreshed its services since the policy was added.
         check: 'the policy advisor would show `Dial: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
@@ -133,9 +135,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The initiating router found no policy that allows the client to dial {dial.services}. {dial.whom}
+    summary: The access check found no policy that allows the client to dial {dial.services}. {dial.whom}
     resolved-summary: >-
-      The initiating router found no policy that allowed the client to dial {dial.services}. {dial.changed| }
+      The access check found no policy that allowed the client to dial {dial.services}. {dial.changed| }
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
@@ -146,6 +148,7 @@ diagnoses:
         risky: true
       - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks 'true limit none'
+      - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -212,10 +215,10 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The controller denied {dial.client|the client} a session for {dial.services}: {dial.error|see the evidence}.
+      {dial.client|The client} requested a session for {dial.services}, and got none: {dial.error|see the evidence}.
       {dial.whom}
     resolved-summary: >-
-      The controller denied {dial.client|the client} a session for {dial.services}: {dial.error|see the evidence}.
+      {dial.client|The client} requested a session for {dial.services}, and got none: {dial.error|see the evidence}.
       {dial.changed| }
     remedy:
       - check: Run the policy advisor to find any missing policy.
@@ -237,6 +240,8 @@ diagnoses:
         check: 'the policy advisor would show `Dial: Y`.'
       - cause: The identity and the service have no edge router in common.
         check: the policy advisor would show no common routers.
+      - cause: The request did not reach a controller, or the API session had ended.
+        check: the error is about a connection, or says UNAUTHORIZED.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     evidence: [sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-session, why: no-session}}]}]
@@ -249,11 +254,8 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      {dial.client|The client} has no API session, because it cannot authenticate with the controller. {dial.whom}
-    resolved-summary: >-
-      {dial.client|The client} had no API session, because it could not authenticate with the controller.
-      {dial.changed| }
+    summary: "{dial.client|The client} has no fully authenticated API session. {dial.whom}"
+    resolved-summary: "{dial.client|The client} had no fully authenticated API session. {dial.changed| }"
     cause: Without an API session, a client cannot dial any service.
     remedy:
       - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
@@ -288,9 +290,8 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The controller does not recognize the client's session or API session. {dial.whom}
-    resolved-summary: The controller did not recognize the client's session or API session. {dial.changed| }
-    cause: The session expired, was deleted or was lost by the controller. Most clients replace it automatically.
+    summary: The client's session or API session is rejected as invalid. {dial.whom}
+    resolved-summary: The client's session or API session was rejected as invalid. {dial.changed| }
     remedy:
       - repair: Restart the client so that it creates a new session.
         warning: restarting drops the client's connections.
@@ -301,6 +302,8 @@ diagnoses:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: Y`'
     alternatives:
+      - cause: The session expired, was deleted or belongs to an earlier API session.
+        check: dials succeed once the client has replaced it, which most do automatically.
       - cause: The client's Dial access was revoked.
         check: 'the policy advisor would show `Dial: N`.'
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
@@ -332,6 +335,8 @@ diagnoses:
       - repair: If the service is missing the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {dial.service}-routers --service-roles @{dial.service} --edge-router-roles @{dial.router|the name of the edge router}
         risky: true
+      - investigate: Find out who changed an edge router policy, a service edge router policy or a role attribute.
+        for: resolved
     confirm:
       - command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service|the service}
         expect: the router is missing from one of the lists
@@ -380,9 +385,6 @@ diagnoses:
     summary: >-
       {dial.client|The client} has an intercept for {dial.service} but logged no dials to it, although other clients
       reach it.
-    cause: >-
-      If a user did try, either DNS bypassed the tunneler or the application used a hostname, address or port outside
-      the intercept config.
     remedy:
       - check: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
         command: '@resolve {dial.name|the hostname being dialed}'
@@ -393,6 +395,10 @@ diagnoses:
       - command: '@resolve {dial.name|the hostname being dialed}'
         expect: no address starting with 100.64 on the client
     alternatives:
+      - cause: DNS bypasses the tunneler.
+        check: the hostname does not resolve to a tunneler address.
+      - cause: The application uses a hostname, address or port outside the intercept config.
+        check: compare them.
       - cause: No user has tried to connect.
         check: ask the device's users.
     references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]

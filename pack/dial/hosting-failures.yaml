@@ -27,7 +27,7 @@ diagnoses:
     severity: error
     summary: >-
       The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at
-      {dial.stopped|an unknown time} and has not restarted. {dial.whom}
+      {dial.stopped|an unknown time} and has logged no restart. {dial.whom}
     resolved-summary: >-
       The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at {dial.stopped|an
       unknown time}. Dials failed until the service was hosted again.
@@ -77,6 +77,7 @@ diagnoses:
         warning: this identity will receive the service's traffic.
         risky: true
         for: any
+      - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`'
@@ -335,8 +336,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time} and has not restarted, so
-      dials to {dial.services} fail. {dial.whom}
+      Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time} and has logged no restart.
+      Dials to {dial.services} fail. {dial.whom}
     resolved-summary: >-
       Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time}. Dials to {dial.services}
       failed.
@@ -473,22 +474,34 @@ diagnoses:
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-refused}}]}]
 
   - id: dial-address-not-allowed
-    title: Service's host config does not allow the dialed address
+    title: Service's host config does not allow the requested connection
     layer: backend
-    headline: "Host config of service {dial.service} does not allow the dialed address"
-    resolved-headline: "Host config of service {dial.service} did not allow the dialed address"
+    headline: Host config of service {dial.service} does not allow the requested connection
+    resolved-headline: Host config of service {dial.service} did not allow the requested connection
     program: any
     kind: fault
     severity: error
-    summary: >-
-      The hosting side rejects dials to {dial.services}, because the requested destination is not on its allow list.
-      {dial.whom}
-    resolved-summary: >-
-      The hosting side rejected dials to {dial.services}, because the requested destination was not on its allow list.
-      {dial.changed| }
-    cause: The service's intercept config covers more than its host config permits.
+    summary: Dials to {dial.services} reach the hosting side, which rejects them. {dial.whom}
+    resolved-summary: Dials to {dial.services} reached the hosting side, which rejected them. {dial.changed| }
     causes:
-      - {id: allowed-port-ranges, if: {text: [allowedPortRanges, allowed port ranges]}}
+      - id: allowed-port-ranges
+        cause: The destination port is not in `allowedPortRanges`.
+        headline: Host config of service {dial.service} does not allow the dialed port
+        if: {text: [allowedPortRanges, allowed port ranges, ROUTER_ERR_PORT_NOT_ALLOWED]}
+      - id: source-ip
+        cause: The source IP that the client requested is not in `allowedSourceAddresses`.
+        headline: Host config of service {dial.service} does not allow the requested source IP
+        if: {text: [requested source IP]}
+      - cause: The destination address is not in `allowedAddresses`.
+        headline: Host config of service {dial.service} does not allow the dialed address
+        if: {text: [allowedAddresses, allowed addresses, requested address]}
+      - cause: The protocol is not in `allowedProtocols`.
+        headline: Host config of service {dial.service} does not allow the dialed protocol
+        if: {text: [allowedProtocols, allowed protocols]}
+      - id: no-destination
+        cause: The host config is set to forward a destination that the client did not send.
+        headline: Dials to {dial.service} lack the destination that its host config forwards
+        if: {text: [client didn't send …]}
     remedy:
       - check: Compare the ports in the intercept config of {dial.service|the service} with those of its host config.
         command: ziti edge list service configs {dial.service|the service name} -j
@@ -501,19 +514,28 @@ diagnoses:
         risky: true
       - check: Check the allow lists in the host config of {dial.service|the service}.
         command: ziti edge list service configs {dial.service|the service name} -j
-        for: not allowed-port-ranges
+        for: not allowed-port-ranges or source-ip or no-destination
       - repair: >-
-          Add the rejected value to `allowedAddresses`, `allowedProtocols` or `allowedSourceAddresses`, as the
-          error says. If it should stay blocked, remove it from the intercept config instead.
+          Add the rejected value to `allowedAddresses` or `allowedProtocols`, as the error says.
+          If it should stay blocked, remove it from the intercept config instead.
         warning: every identity that can dial the service gains access to what you add.
-        for: not allowed-port-ranges
+        for: not allowed-port-ranges or source-ip or no-destination
         risky: true
+      - check: Compare `sourceIp` in the intercept config with `allowedSourceAddresses` in the host config.
+        command: ziti edge list service configs {dial.service|the service name} -j
+        for: source-ip
+      - repair: If that source IP is intended, add it to `allowedSourceAddresses`. Otherwise, correct `sourceIp`.
+        warning: every identity that can dial the service can then reach the server from that address.
+        for: source-ip
+        risky: true
+      - repair: Have the application send its destination as app data, or give it a service with a fixed destination.
+        for: no-destination
     confirm:
       - command: ziti edge list configs 'limit none'
         expect: 'with `-j`, `intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
     alternatives:
-      - cause: The backend server is refusing connections.
-        check: the hosting tunneler would log a connection attempt.
+      - cause: The intercept config covers more than the host config allows.
+        check: compare the two configs.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
     evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: not-allowed}}]}]
@@ -526,12 +548,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      The controller routes dials to {dial.services} to a hosting application that is no longer connected to its
-      router. {dial.whom}
+    summary: The controller routes dials to {dial.services} to a terminator that its router no longer has. {dial.whom}
     resolved-summary: >-
-      The controller routed dials to {dial.services} to a hosting application that was no longer connected to its
-      router. {dial.changed| }
+      The controller routed dials to {dial.services} to a terminator that its router no longer had. {dial.changed| }
     cause: The controller normally deletes such a terminator after the first failed dial.
     remedy:
       - repair: If the hosting application is not running, start it.
@@ -676,6 +695,7 @@ diagnoses:
           policy.
         command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}
         for: no-router-policy
+      - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`, or no common routers'

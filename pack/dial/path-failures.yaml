@@ -16,7 +16,7 @@ diagnoses:
     resolved-summary: >-
       The controller had no path from {dial.from|the initiating router} to {dial.to|the terminating router}.
       {dial.changed| }
-    cause: No link connects the two, directly or through an online router that allows traversal.
+    cause: It knows of no link between the two, directly or through an online router that allows traversal.
     remedy:
       - check: Check that one of the two routers advertises a link listener, in the Listeners column.
         command: ziti fabric list routers 'true limit none'
@@ -77,7 +77,7 @@ diagnoses:
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: controller, why: "no-answer|no-controller"}}]}]
 
   - id: dial-routers-silent
-    title: Router on the circuit path timed out
+    title: Router on the circuit path did not confirm its route
     layer: control
     headline: "Dials to {dial.services} fail: a router on the path did not confirm its route"
     resolved-headline: "Dials to {dial.services} failed: a router on the path did not confirm its route"
@@ -144,13 +144,10 @@ diagnoses:
     severity: error
     summary: >-
       The controller has no route from {dial.from|the initiating router} to {dial.to|the terminating router}, although
-      their link is up. {dial.whom}
+      their link was never logged as closed. {dial.whom}
     resolved-summary: >-
       The controller had no route from {dial.from|the initiating router} to {dial.to|the terminating router}, although
-      their link was up (openziti/ziti#4196, #4198). {dial.changed| }
-    cause: >-
-      After a fast router reconnect, cleanup of the old control channel removed the router's links
-      (openziti/ziti#4196, #4198).
+      their link was never logged as closed (openziti/ziti#4196, #4198). {dial.changed| }
     remedy:
       - repair: Restart the router so that it reports its links again.
         command: '@restart ziti-router'
@@ -163,6 +160,10 @@ diagnoses:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the routers, although both have logged one
     alternatives:
+      - cause: >-
+          After a fast router reconnect, cleanup of the old control channel removed the router's links
+          (openziti/ziti#4196, #4198).
+        check: the link is listed again after the router restarts.
       - cause: The link is really down.
         check: a router would have logged the link closing.
     references: ["https://github.com/openziti/ziti/issues/4196", "https://github.com/openziti/ziti/issues/4198"]
@@ -262,7 +263,6 @@ diagnoses:
     summary: >-
       The link from {link.from|one router} to {link.to|another} was down from {link.since} to {link.until}.
       {link.cut| }
-    cause: One of the routers, or the network between them, was unavailable.
     remedy:
       - investigate: Match any reports of dropped connections to this window.
       - investigate: Check the link port and the certificate of the router that accepts the link.
@@ -270,6 +270,8 @@ diagnoses:
       - command: ziti fabric list links 'true limit none'
         expect: the link is up
     alternatives:
+      - cause: The network between the routers failed, or one rejected the certificate of the other.
+        check: the dialing router logs the error.
       - cause: One of the routers restarted.
         check: its log shows a startup at that time.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]

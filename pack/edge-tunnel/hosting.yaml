@@ -64,7 +64,7 @@ signatures:
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
     retried: {subject: [service], success: [client-reached-controller]}
-    meaning: The controller issued no session, so the service cannot be bound.
+    meaning: A request for the service's Bind session, details or edge routers failed, so the service cannot be bound.
     resolved-meaning: The controller issued no session, so the service could not be bound.
     causes:
       - cause: Bind access was revoked, or the API session ended.
@@ -151,7 +151,7 @@ signatures:
       address: address
       server: {field: msg, regex: 'connect to (?:tcp:|udp:)?(\S+:\d+) failed'}
     retried: {subject: [service]}
-    meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server} fails.
+    meaning: Dials reach the hosting tunneler, but its connection to {server|the backend server or its proxy} fails.
     resolved-meaning: Dials reached the hosting tunneler, but its connection to {server|the backend server} failed.
     causes:
       - id: connection-refused
@@ -238,7 +238,7 @@ signatures:
     see-also: The client sees `rejected by application`.
 
   - id: host-address-not-allowed
-    title: Service's host config does not allow the requested address
+    title: Service's host config does not allow the requested connection
     category: clients
     severity: error
     program: edge-tunnel
@@ -262,12 +262,14 @@ signatures:
         cause: >-
           The host config forwards the client's destination, but an SDK application or old tunneler did not send one.
         if: {text: [client didn't send …]}
+      - cause: The `sourceIp` of the intercept config is not in `allowedSourceAddresses`.
+        if: {text: [requested source IP]}
       - cause: One config uses a hostname and the other an IP address.
     steps:
       - check: Compare the intercept and host configs.
         command: ziti edge list service configs {service} -j
       - repair: >-
-          If the intercept config covers too much, narrow it. If the destination should be reachable, widen
+          If the intercept config covers too much, narrow it. If the connection should be allowed, widen
           `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or `allowedSourceAddresses`.
         warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
         for: not client-didnt-send

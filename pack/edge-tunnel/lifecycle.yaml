@@ -99,6 +99,7 @@ signatures:
         risky: true
       - check: If the advisor does not find the service, check that it still exists.
         command: ziti edge list services 'name="{service}"'
+      - {recipe: recipe-find-policy-change, for: resolved}
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'
 
   - id: story-tunneler-started

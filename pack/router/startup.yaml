@@ -367,7 +367,7 @@ signatures:
     capture:
       error: error
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
-    meaning: The router could not listen for links from other routers, and exited.
+    meaning: The router could not set up its listener for links from other routers, and exited.
     causes:
       - cause: Another process is using the port.
         check: run `sudo ss -ltnp`.

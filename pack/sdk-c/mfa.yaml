@@ -68,7 +68,7 @@ signatures:
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has
       MFA settings meant for people.
     retried: {limit: 1h, once: true}
-    meaning: The identity has no services until the user submits a code.
+    meaning: The identity has no services until the user submits a code, after enrolling in MFA if necessary.
     resolved-meaning: The identity had no services while it was waiting for a code.
     causes:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.

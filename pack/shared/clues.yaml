@@ -54,8 +54,3 @@ clues:
     - {program: edge-tunnel, pattern: '\bziti-edge-tunnel\b'}
     - {program: sdk, pattern: 'openziti/sdk-golang[/@]'}
     - {program: cli, pattern: 'openziti/ziti/(?:v\d+/)?ziti/cmd[/.]|^RESTY |^error: .*(?:Ziti Edge Controller|/edge/management/| - The supplied )'}
-
-network:
-  quoted: # a quotation shows these values, so lines that differ in them are counted separately
-    - {kind: tunneler, hint: '] client[', pattern: '\] client\[(?P<name>[^\]]+)\]'}
-    - {kind: controller, hint: ' request[/', pattern: ' request\[(?P<name>/[a-z-]+)'}

@@ -24,9 +24,9 @@ reasons:
     steps:
       - check: Compare the public keys, which must be identical.
         command: sudo openssl x509 -noout -pubkey -in {.cert|the certificate}; sudo openssl pkey -pubout -in {.key}
-        run-on: the host that owns the key pair
+        run-on: '{.faulty-peer|the host that owns the key pair}'
       - repair: If they differ, restore the matching file from a backup or the last renewal, and restart the process.
-        run-on: the host that owns the key pair
+        run-on: '{.faulty-peer|the host that owns the key pair}'
         warning: >-
           move the old key aside instead of overwriting it; another certificate may depend on it. Restarting drops the
           process's connections.

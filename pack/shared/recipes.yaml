@@ -909,6 +909,15 @@ recipes:
       - confirm: Retry what failed, and confirm that the error does not recur on {nodes|the affected host}.
         if: {known: by-absence}
 
+  - id: recipe-find-policy-change
+    title: Find the change that interrupted access
+    purpose: investigate
+    steps:
+      - do: >-
+          Find out whether a policy, a role attribute or the service changed. Compare `updatedAt` with the incident,
+          or read the controller's `entityChange` events if it records them.
+        command: ziti edge list service-policies 'limit none' -j
+
   - id: recipe-find-past-cause # begins the plan of a resolved incident whose rule has nothing to investigate
     title: Find the cause of a resolved incident
     steps:

@@ -41,6 +41,7 @@ control-back: |
   {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}
   {"level":"info","msg":"received server hello, replying"}
 link-fails: '{"level":"error","msg":"error dialing link","key":"default->tls:$1->default","linkId":"l$1","error":"error dialing outgoing link [l/l$1@2]: error dialing link [l/l$1] (dial tcp 198.51.100.2:6000: $2)"}'
+link-error: '{"level":"error","msg":"error dialing link","key":"default->tls:$1->default","linkId":"l$1","error":"error dialing link [l/l$1] ($2)"}'
 link-back: '{"level":"info","msg":"link registered","dest":"$1","newLinkId":"l$1","newLinkIteration":"$N"}'
 router-dial-fails: '{"level":"warning","msg":"failed to dial fabric","connId":"$N","error":"$1"}'
 session-rejected: '{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).handleAccept","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]"}'
@@ -73,6 +74,7 @@ intercepts-at: 'INFO tunnel-cbs:ziti_tunnel_cbs.c:453 new_ziti_intercept() creat
 hosts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:$1.test:80] service[$1]'
 bind-rejected: 'WARN ziti-sdk:bind.c:321 bind_service() server[0.1]($1) not authorized to Bind service[$1]'
 dial-arrives: 'INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[$1] client[anna] dst_addr[tcp:$1.test:80]: incoming connection'
+source-rejected: 'ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[$1], client[anna] client requested source IP 10.9.9.9 is not allowed'
 backend-fails: 'ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[$1] client[anna] client_src_addr[tcp:100.64.0.1:$N]: connect to $1.test:80 failed: $2'
 dial-fails: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=$2'
 no-terminator: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=service id-$1 has no terminators'

@@ -35,7 +35,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	if summary != d.Summary {
-		d.Summary = upperKind(rules.Fill(summary, value))
+		d.Summary = upperKind(rules.Fill(agree(summary, value), value))
 	}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation, Shows: sharedCauses(c)}
@@ -49,12 +49,41 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Confidence = cmp.Or(text.Confidence, diagnosis.Likely)
 	}
 	advice.Fault = &finding.Procedure{Steps: steps, Value: value, At: at}
+	deferToError(d, advice.Fault, c, text)
 	d.Defect = nil
 	d.References = slices.DeleteFunc(slices.Clone(d.References), func(url string) bool {
 		return slices.ContainsFunc(c.Bugs.Possible, func(sig *rules.Signature) bool { return sig.Bug.URL() == url })
 	})
 	d.Fault = text.Label()
 	return true
+}
+
+// deferToError replaces the causes and the steps of a fault by those of its prevailing error, if that names a cause.
+func deferToError(d *diagnosis.Diagnosis, p *finding.Procedure, c *finding.Linked, text *rules.FaultText) {
+	fault, value := c.Incident.Fault, p.Value
+	i := slices.IndexFunc(fault.Edges, func(e finding.Edge) bool {
+		return e.Reason != nil && e.Reason.Summary == value("error") && slices.Contains(text.DefersTo, e.Reason.ID)
+	})
+	if i < 0 {
+		return
+	}
+	edge := fault.Edges[i]
+	// The steps of an error are written from the side of the node that logs it.
+	sides := map[string]string{
+		".peer": value("others"), ".host": value("host"), ".name": value("host"), ".port": value("port"),
+	}
+	if slices.Contains(fault.Place.Sorted(), edge.Target) {
+		sides[".at"], sides[".peer"], sides[".faulty-peer"] = value("others"), value("place"), value("place")
+	} else {
+		sides[".at"], sides[".unit"] = value("place"), value("unit")
+	}
+	p.Steps, p.At.Text = edge.Reason.Steps.Get(), edge.Line.Text
+	p.Value = func(name string) string { return sides[name] }
+	meaning := c.Scope.Rules.Describe(nil, edge.Reason, p.At, p.Value)
+	listCauses(d, meaning.Causes)
+	if !d.Past() {
+		d.Summary = textutil.AppendSentence(d.Summary, meaning.Summary)
+	}
 }
 
 // listCauses leaves the cause of d open between some possible causes.

@@ -1,8 +1,10 @@
 package describe
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -10,9 +12,9 @@ import (
 	"zlog/rules"
 )
 
-// addOtherNodes extends a procedure for one node to the others that still have the same fault of their own. The steps
-// have the values of the first node, so they cannot simply name all.
-func addOtherNodes(advice *finding.Advice, c *finding.Linked) {
+// addOtherNodes extends the headline and the procedure for one node to the others that still have the same fault of
+// their own. The steps have the values of the first node, so they cannot simply name all.
+func addOtherNodes(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	if c.Kind != finding.Rule || advice.Rule == nil || c.Past() || !c.Incident.Lead().Own {
 		return
 	}
@@ -25,6 +27,11 @@ func addOtherNodes(advice *finding.Advice, c *finding.Linked) {
 	if len(others) == 0 || !slices.ContainsFunc(advice.Rule.Steps, repairsOne) {
 		return
 	}
+	if template := cmp.Or(c.Best.Variant.Headline, c.Rule.Headline); isOnlyAboutNode(template) {
+		all := listNames(append([]string{first.Name}, textutil.SortedKeys(others)...))
+		d.Headline = strings.Replace(d.Headline, fillComplete(template, advice.Rule.Value),
+			fillComplete(template, func(string) string { return all }), 1)
+	}
 	advice.Rule.Steps = append(slices.Clone(advice.Rule.Steps), rules.RemediationStep{
 		Do: "Repeat these steps, because the same fault is logged there.", Purpose: diagnosis.ToRepair,
 		RunOn: "{other-nodes}",
@@ -36,6 +43,11 @@ func addOtherNodes(advice *finding.Advice, c *finding.Linked) {
 		}
 		return value(name)
 	}
+}
+
+// isOnlyAboutNode reports whether a headline begins with its node, and has no value that may differ on another.
+func isOnlyAboutNode(template string) bool {
+	return strings.HasPrefix(template, "{node} ") && strings.Count(template, "{") == 1
 }
 
 // unrecoveredNodes returns the nodes at fault for which the reported variant of c holds, with no recovery since.
