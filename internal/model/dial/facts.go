@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
@@ -100,7 +101,7 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 			for _, m := range d.originLines {
 				yield(m)
 			}
-			for _, o := range slices.Concat(d.decisive, d.failing, n.laterUnnamedFailures(d)) {
+			for _, o := range slices.Concat(d.decisive, d.failing, n.unnamedFailuresAround(d)) {
 				yield(o.match)
 			}
 		}
@@ -131,16 +132,32 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	c.incidents[f] = &about
 }
 
-// laterUnnamedFailures returns the failures after those of d that name no service, but fail for the same reason toward
-// the same router. They show that the fault lasts, although nobody is known to have dialed the service of d since.
-func (n *Network) laterUnnamedFailures(d *Dial) []*observation {
+// unnamedFailuresAround returns the failures before and after those of d that name no service, but fail for the same
+// reason toward the same router. They show how long the fault lasts, although nobody is known to have dialed the
+// service of d then. The earlier ones go back no further than a pause or a successful dial of that service.
+func (n *Network) unnamedFailuresAround(d *Dial) []*observation {
 	if len(d.decisive) == 0 || len(d.failing) == 0 || d.decisive[0].capture("to") == "" {
 		return nil
 	}
-	like, since := d.decisive[0], d.lastFailure().lastTime()
-	return generic.Filter(n.outcomes(""), func(o *observation) bool {
-		isAlike := o.service == "" && !o.ok && o.reason == like.reason && o.capture("to") == like.capture("to")
-		return isAlike && o.lastTime().After(since)
+	like, onset, last := d.decisive[0], d.Since(), d.lastFailure().lastTime()
+	alike := generic.Filter(n.outcomes(""), func(o *observation) bool {
+		return o.service == "" && !o.ok && o.reason == like.reason && o.capture("to") == like.capture("to")
+	})
+	slices.SortStableFunc(alike, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
+	var worked time.Time
+	for _, at := range n.Successes(d.Service, onset, onset) {
+		if at.Before(onset) {
+			worked = at
+		}
+	}
+	for _, o := range slices.Backward(alike) {
+		if onset.Sub(o.lastTime()) <= event.Related && o.firstTime().After(worked) {
+			onset = event.Earlier(onset, o.firstTime())
+		}
+	}
+	return generic.Filter(alike, func(o *observation) bool {
+		leadsUp := !o.firstTime().Before(onset) && o.firstTime().Before(d.Since())
+		return leadsUp || o.lastTime().After(last)
 	})
 }
 

@@ -18,19 +18,44 @@ func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
 	return n.Tally(d.Service, d.Since(), d.lastFailure().lastTime())
 }
 
-// CountFailed counts the dials that failed within a period: those of some services, and those that some nodes logged
-// without a service.
-func (n *Network) CountFailed(services []string, nodes map[string]bool, from, to time.Time) int {
+// CountUntraced counts the failed dials that some nodes logged without a service within a period, apart from those
+// whose service another log may name.
+func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {
 	var failures []*observation
-	for _, service := range services {
-		failures = append(failures, selectDials(n.outcomes(service), false, from, to)...)
-	}
+	named := map[string][]*observation{}
 	for _, o := range selectDials(n.outcomes(""), false, from, to) {
-		if o.service == "" && nodes[o.log.node.Name] {
+		if o.service != "" {
+			named[o.service] = append(named[o.service], o)
+		}
+		if o.service != "" || nodes[o.log.node.Name] {
 			failures = append(failures, o)
 		}
 	}
-	return countDials(failures)
+	count := countDials(failures)
+	for _, traced := range named {
+		count -= countDials(traced)
+	}
+	return max(0, count)
+}
+
+// ServicesCutOffWith returns the services whose dials only failed within a period, for lack of the same path or of a
+// controller as those of some services. Such an error is not about the service, so one dial is enough.
+func (n *Network) ServicesCutOffWith(services []string, from, to time.Time) (found []string) {
+	shared := map[Error]bool{}
+	for _, service := range services {
+		for _, o := range selectDials(n.outcomes(service), false, from, to) {
+			shared[o.errorOf()] = o.step == "path" && o.target != "" || o.controllerUnreachable()
+		}
+	}
+	isShared := func(o *observation) bool { return shared[o.errorOf()] }
+	for _, service := range textutil.SortedKeys(n.byService) {
+		dials := n.outcomes(service)
+		isCutOff := service != "" && slices.ContainsFunc(selectDials(dials, false, from, to), isShared)
+		if isCutOff && len(selectDials(dials, true, from, to)) == 0 {
+			found = append(found, service)
+		}
+	}
+	return found
 }
 
 // selectDials returns the parts of the observations in all that are in [from, to] and succeeded or, if ok is false,
