@@ -71,19 +71,33 @@ func (raft *Raft) addLeadershipFacts() {
 				continue
 			}
 			unplanned = append(unplanned, f)
-			if k := len(unplanned) - 1; k >= 2 && unplanned[k].At.Sub(unplanned[k-2].At) <= flapWindow {
-				gap := unplanned[k].At.Sub(unplanned[k-2].At) / 2
-				ev := []*event.Match{r.Start, before.end}
-				for _, u := range unplanned[max(0, k-6):k] {
-					ev = append(ev, u.Because...)
-				}
-				captures := nodes.Fields("times", strconv.Itoa(k+1), "every", textutil.ParsableDuration(gap))
-				nodes.ExtendFact(raft.set.AddFact("flapping", r.Node, unplanned[k-2].At, captures, ev...), r.From)
-			}
 		}
 	}
+	raft.addFlappingFacts(unplanned)
 	if !raft.addSlowFlappingFacts(unplanned) {
 		raft.addStableFacts(unplanned)
+	}
+}
+
+// addFlappingFacts adds the fact flapping for each unplanned leader change that is the third within flapWindow. Its
+// captures describe the whole run of such changes.
+func (raft *Raft) addFlappingFacts(changes []*event.Match) {
+	flaps := func(k int) bool { return k < len(changes) && changes[k].At.Sub(changes[k-2].At) <= flapWindow }
+	for k := 2; k < len(changes); k++ {
+		first, end := k-2, k
+		for flaps(end) {
+			end++
+		}
+		every := changes[end-1].At.Sub(changes[first].At) / time.Duration(end-first-1)
+		captures := nodes.Fields("times", strconv.Itoa(end-first), "every", textutil.ParsableDuration(every))
+		for ; k < end; k++ {
+			because := slices.Clone(changes[k].Because)
+			for _, earlier := range changes[max(0, k-6):k] {
+				because = append(because, earlier.Because...)
+			}
+			fact := raft.set.AddFact("flapping", changes[k].Node, changes[k-2].At, captures, because...)
+			nodes.ExtendFact(fact, changes[k].At)
+		}
 	}
 }
 

@@ -53,3 +53,17 @@ func TestOutages_StallEndsWithoutRecoveryLine(t *testing.T) {
 		}
 	}
 }
+
+func TestFlapping_CountsTheWholeRun(t *testing.T) {
+	nodes := []string{"ctrl1", "ctrl2"}
+	log := []string{"started@ctrl1 0s id=ctrl1", "started@ctrl2 0s id=ctrl2"}
+	for i := range 6 {
+		at, winner, loser := time.Duration(i+1)*time.Minute, nodes[i%2], nodes[(i+1)%2]
+		log = append(log, fmt.Sprintf("lost-leader@%s %v leader=%s", winner, at, loser),
+			fmt.Sprintf("became-leader@%s %v", winner, at+time.Second),
+			fmt.Sprintf("stepped-down@%s %v", loser, at+2*time.Second))
+	}
+	if facts := factsNamed(logtest.Build(log...), "flapping"); len(facts) == 0 || facts[0].Capture("times") != "5" {
+		t.Errorf("got %v, want 5 changes from the first fact on", facts)
+	}
+}
