@@ -3,11 +3,13 @@ package judge
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // A Ledger records, by signature ID, why the warnings and errors of that signature are not reported as a finding.
@@ -54,6 +56,34 @@ func (j *judge) noteDismissed(c *finding.Judged, lines []*event.Match) {
 			runs.Add(at)
 		}
 		if begin, _ := j.Span(node); runs.Lasting.IsNew(begin) && 2*runs.Lasting.Count > len(attempts) {
+			j.Ledger.Note(c.ID, diagnosis.Unexplained)
+		}
+	}
+}
+
+// noteOpenRejections handles the certificate errors that begin during a log and repeat up to its end. Any browser or
+// scanner causes a few, but a steady series may be the only sign in that log that a client cannot connect.
+func (j *judge) noteOpenRejections(c *finding.Judged, lines []*event.Match) {
+	if c.Signature.IsFinding() || c.Signature.Severity == diagnosis.Info {
+		return
+	}
+	isRejection := func(m *event.Match) bool {
+		reason := j.Rules.InnermostReason(m.Text)
+		return reason != nil && reason.Class == rules.Trust
+	}
+	for node, own := range groupByNode(lines) {
+		series := health.SplitAtGaps(health.Failures(own), health.DefaultLimit)
+		if len(series) == 0 {
+			continue
+		}
+		e := health.Merge(series[len(series)-1])
+		run := event.Run{From: e.From, Last: e.Last, Count: len(health.Attempts(e.Lines))}
+		begin, end := j.Span(node)
+		if n := j.History.Node(node); n != nil {
+			begin = n.First // the span begins only at the first line that matches a rule
+		}
+		isNew := run.IsNew(begin) && 2*len(e.Lines) > len(own)
+		if isNew && end.Sub(e.Last) <= health.DefaultLimit && generic.Every(e.Lines, isRejection) {
 			j.Ledger.Note(c.ID, diagnosis.Unexplained)
 		}
 	}

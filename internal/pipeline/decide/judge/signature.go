@@ -45,6 +45,7 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 			j.isFull = j.isFull || isOutage(c)
 		} else {
 			j.noteDismissed(c, lines)
+			j.noteOpenRejections(c, lines)
 			j.noteOpenElection(c, lines)
 			dismissed = append(dismissed, c)
 		}
