@@ -350,19 +350,24 @@ diagnoses:
     resolved-headline: '{node} was in a restart loop and has recovered'
     kind: fault
     severity: critical
-    summary: '{node} started {loop.times} times within minutes, with no clean shutdown in between.'
-    cause: It exits soon after each startup and is restarted automatically.
+    summary: '{node} exited {loop.times} times in a row without a clean shutdown.'
+    cause: Each exit came within minutes of a startup.
     remedy:
       - investigate: Read the last messages before each startup. If none explains the exit, check for OOM kills.
         command: sudo journalctl -k --grep oom
         run-on: '{node}'
+        if: {unknown: [loop.error]}
+      - investigate: Read the fatal error and the messages before it, and correct any file or setting that they name.
+        command: '@log-last ziti-controller 50'
+        run-on: '{node}'
+        if: {known: [loop.error]}
       - repair: If the disk is filling up, stop the controller. Each attempted database migration leaves another copy.
         command: '@stop ziti-controller'
         run-on: '{node}'
         warning: do not delete anything in the data directory; you could lose data.
         impact: stop
         member: '{node}'
-        if: {only-for: [controller]}
+        if: {only-for: [controller], unknown: [loop.error]}
       - repair: Start the controller once the cause is fixed.
         command: '@start ziti-controller'
         run-on: '{node}'
@@ -379,6 +384,11 @@ diagnoses:
     resolved-by:
       - {see: fact:came-up, at: node, where: {for: ">=10m"}}
     when:
+      - name: fatal error
+        confidence: certain
+        headline: '{node} exited repeatedly: {loop.error}'
+        blame: [node]
+        steps: [{see: fact:restart-loop, at: node, as: loop, where: {fatal: "yes"}}]
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}
 
   # A symptom, so that the error with which the process exits is reported instead, if it is known.

@@ -74,9 +74,14 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 		}
 		if turns = append(turns, restart); len(turns) >= process.MinLoopCrashes {
 			k := len(turns) - 1
-			captures := append(nodes.Fields("times", strconv.Itoa(k+1)), caps...)
+			captures := append(nodes.Fields("times", strconv.Itoa(loop.Count)), caps...)
+			var fatal *event.Match
+			if loop.Reason != "" && loop.Line.Level == event.LevelFatal {
+				fatal = loop.Line
+				captures = append(captures, nodes.Fields("fatal", "yes", "error", loop.Reason)...)
+			}
 			fact := f.set.AddFact("restart-loop", n.Name, turns[k-2].At, captures,
-				at, turns[k-1].Because[0], turns[k-2].Because[0])
+				at, turns[k-1].Because[0], turns[k-2].Because[0], fatal)
 			nodes.ExtendFact(fact, next.From)
 		}
 	}

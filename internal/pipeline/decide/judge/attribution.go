@@ -53,6 +53,9 @@ func (a attribution) add(k similarityKey, c *finding.Judged) {
 // down" does not account for a line about an expired certificate.
 func (a attribution) explains(m *event.Match, depth int) bool {
 	covers := func(c *finding.Judged) bool {
+		if m.Level == event.LevelFatal && c.IsBareLoop() { // it quotes the error, but does not explain it
+			return false
+		}
 		layer := c.Rule.EffectiveLayer()
 		return layer.Depth() <= depth || layer == rules.RaftLayer && depth > rules.HostLayer.Depth()
 	}

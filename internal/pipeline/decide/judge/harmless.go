@@ -37,13 +37,18 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 		}
 		switch {
 		case harmless && m.Level != event.LevelFatal: // the process exits, whatever the text means at other levels
-		case timed:
+		case timed && !j.exitsInLoop(m):
 			retried = append(retried, m)
 		default:
 			fatal = append(fatal, m)
 		}
 	}
 	return retried, fatal
+}
+
+// exitsInLoop reports whether m is a fatal error in a crash loop. The restart that follows it is then no recovery.
+func (j *judge) exitsInLoop(m *event.Match) bool {
+	return m.Level == event.LevelFatal && j.History.PeriodsOf(m.Node).At(m.At).Loop() != nil
 }
 
 // The effects of the lines that the start, stop and restart conditions refer to.

@@ -1,0 +1,44 @@
+package link
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/process"
+	"zlog/internal/pipeline/decide/finding"
+)
+
+// causesLoop holds if effect reports some restart loops, and the signature cause says why the processes of each exit.
+func causesLoop(cause, effect *finding.Linked) bool {
+	if !effect.IsBareLoop() || cause.Conditional {
+		return false
+	}
+	loops := loopsEndedBy(cause, cause.Lines)
+	return len(loops) > 0 && generic.Every(effect.Facts(), func(fact *event.Match) bool {
+		return slices.ContainsFunc(loops[fact.Node], func(loop *process.CrashLoop) bool {
+			return !fact.At.After(loop.Last) && !fact.LastAt.Before(loop.From)
+		})
+	})
+}
+
+// loopsEndedBy returns, by node, the crash loops whose last exit has its reason among some lines of c. That is the line
+// of the exit itself, or a critical error at the same moment.
+func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process.CrashLoop {
+	if c.Kind != finding.Signature || c.Symptom || c.Scope.History == nil {
+		return nil
+	}
+	loops := map[string][]*process.CrashLoop{}
+	for _, m := range lines {
+		loop := c.Scope.History.PeriodsOf(m.Node).At(m.LastAt).Loop()
+		if loop == nil || loop.Line == nil {
+			continue
+		}
+		isFatal := m.Level == event.LevelFatal || c.Signature.Severity == diagnosis.Critical
+		if m.Position() == loop.Line.Position() || isFatal && m.Coincides(loop.Line) {
+			loops[m.Node] = append(loops[m.Node], loop)
+		}
+	}
+	return loops
+}
