@@ -22,7 +22,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-source_steps=(format build modules lint python lab agree)
+source_steps=(format build modules lint python lab rules agree)
 release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
@@ -103,6 +103,15 @@ do_lab() {
     skip "lab: Python 3.11 with PyYAML is not installed"
   go build -o "$scratch/zlog" .
   lab/network/score --zlog "$scratch/zlog" --seeds 1 --incident backend-stopped --min-right 1
+}
+
+# Runs a seeded sample of the rules from a log to an answer. The sample changes with the pack, so a few may fail.
+do_rules() {
+  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "rules: Python 3.11 with PyYAML is not installed"
+  do_generate
+  go build -o "$scratch/zlog" .
+  lab/every-rule/score --zlog "$scratch/zlog" --seed 1 --sample 60 --verbose --max-failing 0.1
 }
 
 # Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the two

@@ -1,0 +1,56 @@
+"""The part of the `plan` check that asks whether the steps suit the input."""
+
+import re
+
+from .common import words
+
+LINUX_COMMAND = re.compile(
+    r"(?:^|[`|;&(] *)(?:sudo|systemctl|journalctl|resolvectl|timedatectl|coredumpctl|getent|dmesg|iptables|chown|chmod"
+    r"|apt|apt-get|dnf|grep|sed|awk|ss|nc|df|dig|ip) ",
+    re.M,
+)
+FILE_AS_HOST = re.compile(
+    r"(?:\b(?:ssh|ping|dig|nslookup|nc|getent a?hosts|-connect|-servername)(?: [-+]\w+)* |https?://)"
+    r"'?(?:/\w|[\w.-]+\.(?:log|txt|json|ya?ml|pem|jwt|db|go|c)\b(?!\.\w))"
+)
+# A rule's name for a match means something to an operator only if it is one of these.
+OPERATORS_NOUNS = {
+    "controller",
+    "router",
+    "service",
+    "identity",
+    "peer",
+    "member",
+    "leader",
+    "node",
+    "link",
+    "host",
+    "client",
+}
+
+
+def internal_names(rule):
+    """Return the placeholders that would expose a rule's references, such as dial-ingress for {dial.ingress}."""
+    references = re.findall(r"[{,]([a-z][\w-]*)\.([a-z][\w-]*)", str(rule))
+    return {f"{match}-{value}" for match, value in references if match not in OPERATORS_NOUNS}
+
+
+def wrong_subjects(case, steps):
+    """Yield what an answer says about another platform, a host that is a file, or a value that only a rule knows."""
+    text, node = case.failing.text, case.program.node
+    for step in steps:
+        command, machine = step.get("command", ""), step.get("machine", "")
+        is_elsewhere = re.search("controller|router", machine)
+        if case.program.name == "windows" and not is_elsewhere and LINUX_COMMAND.search(f"{command}\n{step['do']}"):
+            yield "Linux command", command or step["do"]
+        if FILE_AS_HOST.search(command) or machine == case.file or case.is_pasted and machine == node:
+            yield "file as host", f"{machine}: {command}"
+    if match := re.search(rf"\b(?:[Oo]n|ssh)\s+{re.escape(node if case.is_pasted else case.file)}\b", text):
+        yield "file as host", " ".join(match[0].split())
+    internal = internal_names(
+        [rules.get(d["id"]) for rules in case.pack.values() for d in case.failing.report["diagnoses"]]
+    )
+    for placeholder in dict.fromkeys(re.findall(r"<[\w. -]+>|\$\{[A-Z_]+", text)):
+        name = words(placeholder).replace(" ", "-").removeprefix("my-")
+        if name in internal or re.match(r"(dial|fact|[a-z])-|(in|e)gress$", name):
+            yield "internal name", placeholder
