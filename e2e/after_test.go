@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -129,5 +130,24 @@ func TestVerdict_FailedLoginsAtTheEndAreNotHealthy(t *testing.T) {
 		if r := diagnoseJSON(t, "", logs); r.Verdict == diagnosis.Healthy {
 			t.Errorf("%s: the verdict is healthy, although the log ends failing", name)
 		}
+	}
+}
+
+func TestCrash_FastLoopEndsWhicheverStartSurvives(t *testing.T) {
+	t.Parallel()
+	for second := 30; second < 57; second += 6 {
+		logs := fmt.Sprintf("er1: 09:00..09:05:%d/3s router-starts er1, 09:00:01..09:05:%d/3s fatal, 10:00 router-runs",
+			second, second-2)
+		if current, earlier := diagnoseJSON(t, "", writeEntries(t, logs)).Incidents(); len(current) > 0 || len(earlier) == 0 {
+			t.Errorf("%s: %d current and %d earlier incidents; want only earlier ones", logs, len(current), len(earlier))
+		}
+	}
+}
+
+func TestCrash_FatalLinesWithoutStartsAreALoop(t *testing.T) {
+	t.Parallel()
+	logs := writeEntries(t, "er1: 07:00 router-starts er1, 09:00..09:20 fatal")
+	if _, out, _ := runZlog(t, "", "state", "--at", "09:10:30", logs); !strings.Contains(out, "crash loop") {
+		t.Errorf("want er1 in a crash loop:\n%s", out)
 	}
 }

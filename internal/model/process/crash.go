@@ -1,6 +1,8 @@
 package process
 
 import (
+	"slices"
+
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
@@ -42,4 +44,45 @@ func isAlsoFailedStart(m *event.Match, later []*event.Match) bool {
 		}
 	}
 	return false
+}
+
+// hasExitedBefore reports whether m is the fatal line of a later process, which exited before it logged its startup.
+func (l *Lifetime) hasExitedBefore(m *event.Match) bool {
+	isFatal := m.Effect == effect.Crashed && m.Level == event.LevelFatal
+	return isFatal && l.Exit == ExitCrashed && m.At.Sub(l.End.LastAt) > event.Simultaneous
+}
+
+// withLastStarts returns matches with one more for each start that survived a fast crash loop. The record counts the
+// turns of such a loop together, so that this start would otherwise seem to precede the last crash.
+func withLastStarts(matches []*event.Match) []*event.Match {
+	var survivors []*event.Match
+	for i, m := range matches {
+		isStart := effect.IsStartup(m.Effect) && m.Effect != effect.StartFailed
+		if isStart && m.Count > 1 && outlivesCrashes(m, matches[i+1:]) {
+			last := *m
+			last.Time, last.At, last.Count, last.Repeats, last.Like = m.Last, m.LastAt, 1, nil, m.Quotable()
+			survivors = append(survivors, &last)
+		}
+	}
+	if len(survivors) == 0 {
+		return matches
+	}
+	byTime := func(a, b *event.Match) int { return a.At.Compare(b.At) }
+	return slices.SortedStableFunc(slices.Values(append(survivors, matches...)), byTime)
+}
+
+// outlivesCrashes reports whether there are crashes between the starts that m stands for, and all precede the last.
+func outlivesCrashes(m *event.Match, later []*event.Match) (outlives bool) {
+	for _, next := range later {
+		if next.At.After(m.LastAt) {
+			break
+		}
+		switch next.Effect {
+		case effect.StartFailed, effect.Panicked, effect.Crashed:
+			if outlives = next.LastAt.Before(m.LastAt); !outlives {
+				return false
+			}
+		}
+	}
+	return outlives
 }

@@ -85,12 +85,13 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 		run = &Lifetime{From: runningAt, To: runningAt, predatesLog: true}
 		all = append(all, run)
 	}
+	matches = withLastStarts(matches)
 	for i, m := range matches {
 		if m.Effect == effect.Crashed && isAlsoFailedStart(m, matches[i+1:]) {
 			continue // the line belongs to a new process, and does not end the previous one
 		}
 		startup := IsStartup(m, hasController)
-		if run == nil || startup && run.isSupersededBy(m) {
+		if run == nil || startup && run.isSupersededBy(m) || run.hasExitedBefore(m) {
 			if run != nil {
 				run.endBefore(m)
 			}
