@@ -51,22 +51,28 @@ signatures:
           is missing.
         check: the file at the configured `db` path is only minutes old.
     steps:
-      - check: If this controller was in use before, check its data path and locate the original data.
+      - check: Check that `db` is the intended database path. A wrong path gives the controller an empty database.
         command: "@read-config ziti-controller | grep -nE '^db:'"
         run-on: the controller's host
         warning: >-
           do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
+      - check: >-
+          Check that the intended disk or container volume is mounted at that path, and look for an older database.
+        command: '@list-data ziti-controller'
+        run-on: the controller's host
       - repair: >-
           If the original data is elsewhere, stop the controller, fix the path or remount the volume, and start the
           controller.
         run-on: the controller's host
+      - check: If the path and the volume are right, find out whether this controller has ever been in use.
       - repair: >-
-          If this is a new standalone controller, stop the service, create the administrator, then start the service.
+          If it is a new standalone controller, stop the service, create the administrator, then start the service.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
+        risky: true
       - repair: >-
           If this is a new cluster member, replace `db` with a `cluster` section (`raft` before 1.4) and start it. It
           then waits to be initialized or added to a cluster.

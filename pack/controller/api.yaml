@@ -377,12 +377,19 @@ signatures:
       - could not convert list # controller/internal/routes/base_router.go
       - 'error executing list query: %s' # controller/internal/routes/current_identity_authenticator_router.go
     capture: [cause]
-    meaning: This usually means that the request's filter is invalid.
+    meaning: One list request failed, and its client received the error.
     causes:
-      - cause: The filter has a typo.
-        check: '`cause` gives its position.'
+      - id: paging
+        cause: The request's `limit` or `offset` parameter is not an integer.
+        if: {text: [could not build query options]}
+      - cause: The request's filter is invalid.
+        check: the error names a position or a symbol in the filter.
+        if: {not-text: [could not build query options]}
     steps:
-      - repair: Correct the filter at the position given in `cause`.
+      - repair: Set `limit` and `offset` in the request's URL to integers.
+        for: paging
+      - repair: If the error names a part of the filter, correct that part.
+        for: not paging
 
   - id: api-entity-not-shown
     title: Controller could not load an entity for an API response

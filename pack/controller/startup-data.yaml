@@ -101,16 +101,19 @@ signatures:
       - unable to create gz reader for reading raft snapshot during restore # controller/raft/fsm.go
       - failed to move ziti db back to original location # 1.1.15, until 1.1.20
     meaning: >-
-      A write or rename failed; the old database survives as `ctrl-ha.db` or `ctrl-ha.db.backup`. Raft has already
-      recorded the leader's snapshot as installed, so restarting now would silently and permanently lose the
-      intervening changes on this member. After `failed to copy`, reads fail until the swap succeeds.
+      The old database survives as `ctrl-ha.db` or `ctrl-ha.db.backup`. Raft has already recorded the leader's
+      snapshot as installed, so restarting now would silently and permanently lose the intervening changes on this
+      member. After `failed to copy`, reads fail until the swap succeeds.
     causes:
       - cause: The disk cannot hold the old database, the new one and the compressed snapshot together.
         check: run `df -h DATADIR`.
+        if: {not-text: [gz reader]}
       - cause: File ownership is wrong, or the volume is read-only.
         check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
-      - cause: The leader's snapshot is corrupt.
-        confirmed-by: [gz reader, unexpected EOF]
+        if: {not-text: [gz reader]}
+      - id: corrupt
+        cause: The snapshot is corrupt or unreadable.
+        if: {text: [gz reader, unexpected EOF]}
     steps:
       - repair: >-
           Free disk space or fix permissions while the controller keeps running. The leader resends the snapshot
@@ -119,6 +122,12 @@ signatures:
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
+        for: not corrupt
+      - check: Check the kernel log for disk errors, on this controller's host and on the leader's.
+        command: sudo journalctl -k -p err
+        warning: >-
+          do not restart the controller. It would use the old database and permanently miss the intervening changes.
+        for: corrupt
       - check: >-
           Wait a few minutes for `restored snapshot to initialized system`, which confirms success in 1.2 and later.
         command: "@log-follow ziti-controller | grep 'restored snapshot'"

@@ -197,8 +197,10 @@ signatures:
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
         risky: true
+      - check: Find the identity's ID.
+        command: ziti edge list identities 'name="{.identity}"'
       - check: Find the ID of the identity's authenticator.
-        command: ziti edge list authenticators 'identity.name="{.identity}"'
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
       - repair: Request another certificate renewal (controller and CLI 1.6.2 and later).
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
       - repair: Turn the identity off and on so that it renews and saves the certificate.
