@@ -333,21 +333,26 @@ signatures:
     causes:
       - cause: The tunneler's identities directory contains an invalid, expired or used JWT.
         check: '`ERROR: failed to enroll` comes just before.'
+        if: {only-for: [edge-tunnel]}
       - cause: A 1.x controller's or router's config is missing, or the controller's database is not writable.
         check: an ERROR message comes just before.
+        if: {only-for: [controller, router]}
     steps:
       - investigate: Read the preceding ERROR and WARN messages.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
       - repair: If enrollment failed, move that `.jwt` file out of /opt/openziti/etc/identities and start the tunneler.
         run-on: the host (ziti-edge-tunnel)
+        if: {only-for: [edge-tunnel]}
       - repair: >-
           If the messages do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host (1.x controller and router packages)
         warning: debug output can contain passwords and tokens.
+        if: {only-for: [controller, router]}
       - repair: Remove `DEBUG=1` from service.env afterward.
         run-on: the host (1.x controller and router packages)
+        if: {only-for: [controller, router]}
 
   - id: service-does-not-exist
     title: systemd unit not found
