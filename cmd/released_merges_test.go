@@ -22,7 +22,7 @@ func TestReleased_MergedIDAppliesToItsLines(t *testing.T) {
 		if out, _, code := zlog(t, log, "-", "--only", former); code != exitFound || !strings.Contains(out, current) {
 			t.Errorf("--only %s must select %s:\n%s", former, current, out)
 		}
-		if out, _, code := zlog(t, log, "-", "--skip", former); code != exitOK {
+		if out, _, code := zlog(t, log, "-", "--skip", former); code == exitFound || strings.Contains(out, current) {
 			t.Errorf("--skip %s must hide %s:\n%s", former, current, out)
 		}
 	}

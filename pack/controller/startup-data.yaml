@@ -123,7 +123,7 @@ signatures:
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
         for: not corrupt
-      - check: Check the kernel log for disk errors, on this controller's host and on the leader's.
+      - check: Check this controller's host and the leader's for disk errors that made the snapshot unreadable.
         command: sudo journalctl -k -p err
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
