@@ -36,6 +36,7 @@ moved:
   - {from: api-factory-fatal, to: router-inner-start-failed, texts: ['failed to create health checks api factory']}
   - {from: api-token-refused, to: idp-token-audience-wrong, texts: ['could not retrieve audience values from token']}
   - {from: apply-error, to: snapshot-swap-failed, texts: ['applying log resulted in error']}
+  - {from: bg-panic, to: panic-in-a-controller-worker, texts: ['panic during command processing']}
   - from: ca-file-not-an-authority
     to: signer-certificate-file-invalid
     texts:
@@ -612,6 +613,7 @@ moved:
     texts:
       - 'dial of new underlay failed%sno such host'
       - 'no such host%sdial of new underlay failed'
+  - {from: peer-no-certificate, to: controller-without-certificate, texts: ['has no certificate']}
   - from: peer-no-route
     to: router-cannot-reach-controller
     texts:
@@ -685,6 +687,7 @@ moved:
       - 'could not add heartbeat operation to runner'
       - 'could not create heartbeat runner'
       - 'could not start heartbeat runner'
+  - {from: router-disabled, to: dial-router-disabled, texts: ['ConnectHandler).HandleConnection']}
   - {from: router-disconnected, to: dial-router-disconnected, texts: ['handler_ctrl.(*closeHandler).HandleClose']}
   - from: router-edge-listener-config-invalid
     to: router-config-section-malformed
