@@ -185,7 +185,9 @@ signatures:
     severity: warning
     when:
       - {msg: (server too busy)}
-    meaning: The controller could not remove a batch of terminators, and asked the router to retry.
+    harmless: [{start: 10m}]
+    retried: {}
+    meaning: The controller could not accept a change to terminators, and asked the router to retry.
     causes:
       - Many routers are creating and removing terminators after a restart or outage, which resolves automatically.
       - Writes are slow on the leader, in which case `Too many requests` errors with a `cause` appear nearby.

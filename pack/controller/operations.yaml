@@ -535,27 +535,20 @@ signatures:
     texts:
       - {text: '%s error performing %s: (%s)', generic: true} # common/handler_common/common.go
       - {text: '%s error (%s)', file: common/handler_common/common.go}
-    unless: # covered by agent-op-failed
+    unless: # covered by agent-op-failed and server-busy
       - {msg: " error performing cluster."}
       - {msg: " error performing init.edge"}
       - {msg: " error performing raft."}
       - {msg: " error performing db.snapshot"}
+      - {msg: (server too busy)}
     capture: [operation]
-    harmless-note: >-
-      This is expected for a mistyped command. So is `(server too busy)` for a few minutes after a restart, because
-      routers retry.
-    harmless:
-      - {start: 10m, when: {text: server too busy}}
+    harmless-note: This is expected for a mistyped command.
     retried: {subject: [operation]}
     meaning: >-
       The message shows the channel (`agent`, `ctrl` or `mgmt`), the operation and, in parentheses, the reason that
       the caller also received.
-    causes:
-      - cause: The write queue is full.
-        check: the messages stop within minutes.
-        if: {text: [(server too busy)]}
     steps:
-      - repair: Resolve the error in parentheses. No action is needed for `(server too busy)`, because routers retry.
+      - repair: Resolve the error in parentheses.
 
   - id: preferred-leader-not-used
     aliases: [no-preferred-connected, preferred-transfer-failed]

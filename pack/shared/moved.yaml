@@ -743,6 +743,7 @@ moved:
   - {from: sdk-code-invalid-config, to: identity-not-loaded, texts: ['configuration is invalid']}
   - {from: second-factor-not-as-asked, to: totp-token-needs-oidc, texts: ['The backing token type is invalid']}
   - {from: server-busy, to: request-refused, texts: ['server too busy']}
+  - {from: request-refused, to: server-busy}
   - from: shared-internal-messages
     to: internal-assertion-panicked
     texts:
