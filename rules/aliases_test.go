@@ -42,3 +42,12 @@ diagnoses:
 		t.Errorf("%d matches of a disabled signature", n)
 	}
 }
+
+func TestLoad_QuotesFormerID(t *testing.T) {
+	s := loadWithBase(t,
+		`signatures: [{id: door-open, aliases: [door], title: Open, severity: info, texts: [the door is open now]}]`,
+		`signatures: [{id: site-door, title: Door, severity: error, when: [{msg: '{quote:door}'}]}]`)
+	if when := s.Signature("site-door").When; len(when) != 1 || when[0].Fields[0].Text != "the door is open now" {
+		t.Errorf("when is %v", when)
+	}
+}

@@ -33,7 +33,9 @@ func (s *Set) resolveQuotes() (errs ValidationErrors) {
 	wordings := map[string][]wording{}
 	for _, id := range ids {
 		for _, t := range s.byID[id].wordings() {
-			wordings[id] = append(wordings[id], t)
+			for _, name := range s.AllIDs(id) {
+				wordings[name] = append(wordings[name], t)
+			}
 			wordings[t.Quote] = append(wordings[t.Quote], t)
 		}
 	}
