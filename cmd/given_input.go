@@ -2,6 +2,8 @@ package cmd
 
 import (
 	"os"
+	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -45,6 +47,10 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		}
 		words = append(words, rules.ShellQuote(path))
 	}
+	if all := oneWordFor(paths); all != "" {
+		words = []string{all}
+	}
+	given.paths = strings.Join(words, " ")
 	addFlag := func(name string, values ...string) {
 		for _, value := range values {
 			if value != "" {
@@ -59,8 +65,40 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	if slices.Contains(words, "") { // no quoting is safe
 		return givenInput{}
 	}
-	given.arguments, given.paths = strings.Join(words, " "), strings.Join(words[:len(paths)], " ")
+	given.arguments = strings.Join(words, " ")
 	return given
+}
+
+// maxListedPaths is how many paths a suggested command lists even if one word would do.
+const maxListedPaths = 3
+
+// oneWordFor returns the directory or the pattern that stands for exactly these paths, as a shell word, or "".
+func oneWordFor(paths []string) string {
+	if len(paths) <= maxListedPaths {
+		return ""
+	}
+	var cleaned []string
+	for _, path := range paths {
+		cleaned = append(cleaned, filepath.Clean(path))
+	}
+	slices.Sort(cleaned)
+	dir, extension := filepath.Dir(cleaned[0]), filepath.Ext(cleaned[0])
+	selects := func(pattern string) bool {
+		found, _ := filepath.Glob(filepath.Join(dir, pattern))
+		return slices.Equal(found, cleaned)
+	}
+	absolute, _ := filepath.Abs(dir)
+	working, _ := os.Getwd() // the steps write before.json and after/ there
+	word := rules.ShellQuote(dir + "/")
+	switch isHidden := strings.HasPrefix(filepath.Base(cleaned[0]), "."); {
+	case word == "" || dir[0] == '-' || isHidden:
+		return ""
+	case absolute != working && selects("*"):
+		return word
+	case extension == ".log" && runtime.GOOS != "windows" && selects("*.log"): // PowerShell expands no pattern
+		return word + "*.log"
+	}
+	return ""
 }
 
 // fillSteps returns a copy of r whose commands name the input. The copy must not be redacted and shared.

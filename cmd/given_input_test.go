@@ -69,3 +69,19 @@ func TestReadNothing_AfterRejectsItsReport(t *testing.T) {
 		t.Errorf("exit status %d: %s", code, errOut)
 	}
 }
+
+func TestGivenInput_ManyPathsAreOneWord(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	create := func(name string) string {
+		must(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
+		return filepath.Join(dir, name)
+	}
+	paths := []string{create("d.log"), create("a.log"), create("b.log"), create("c.log")}
+	for _, c := range []struct{ added, want string }{{"a.log", dir + "/"}, {"notes.txt", dir + "/*.log"}, {"e.log", ""}} {
+		create(c.added)
+		if got := oneWordFor(paths); got != c.want {
+			t.Errorf("with %s: got %q, want %q", c.added, got, c.want)
+		}
+	}
+}

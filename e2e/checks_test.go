@@ -64,7 +64,7 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 			prompt, _, _ := strings.Cut(readText(t, output), "\n")
 			_, command, _ := strings.Cut(prompt, "$ ")
 			i := stepWith(before.Remediation, "zlog can read the output")
-			if i < 0 || strings.Replace(before.Remediation[i].Command, "<dial-client>", c.typed, 1) != command {
+			if i < 0 || strings.Replace(before.Remediation[i].Command, "<identity>", c.typed, 1) != command {
 				t.Fatalf("the answer does not ask for the output of %q: %+v", command, before.Remediation)
 			}
 

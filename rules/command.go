@@ -100,7 +100,7 @@ func insideWord(before string) bool {
 func shellVariableForms(name, words string) (variable, ask string) {
 	name, _, _ = strings.Cut(strings.TrimPrefix(name, "."), ",")
 	if words == "" {
-		head, part, dotted := strings.Cut(name, ".")
+		head, part, dotted := strings.Cut(variableName(name), ".")
 		words = "the " + humanizePlaceholder(head)
 		if dotted {
 			words = "the " + humanizePlaceholder(part) + " of the " + head
@@ -112,7 +112,7 @@ func shellVariableForms(name, words string) (variable, ask string) {
 		}
 		return r
 	}, words)
-	name = "MY_" + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
+	name = "MY_" + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(variableName(name)))
 	return "${" + name + "}", "${" + name + ":?" + words + "}"
 }
 

@@ -33,16 +33,3 @@ func (s *Set) ProgramIn(text string) string {
 	}
 	return ""
 }
-
-// UnitOf returns the packaged systemd unit of a node, from the program that logs one of its lines or else from its
-// kind. It returns "" if neither tells.
-func (s *Set) UnitOf(kind diagnosis.Kind, program string) string {
-	for _, name := range []string{program, string(kind)} {
-		for _, t := range s.network.Units {
-			if t.Name == name {
-				return t.Value
-			}
-		}
-	}
-	return ""
-}

@@ -20,6 +20,7 @@ import (
 type Meaning struct {
 	Signature    *Signature // nil if only the reason is known
 	Reason       *Reason    // nil if there is none, or the signature already states it
+	UnknownError bool       // the line wraps an error that no rule knows
 	Title        string
 	Severity     diagnosis.Severity
 	Summary      string
@@ -60,6 +61,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 	if reason != nil { // a fragment that includes its error has all that the conditions ask about
 		at.partial = false
 	}
+	at.Error = ParseFailure(e).Error
 	m := s.Describe(best, reason, at, match.Capture)
 	if innermostBug != nil && innermostBug != match && reason == nil {
 		m.Causes = slices.Insert(m.Causes, 0, s.byID[innermostBug.Signature].AsPossibleCause())
@@ -123,7 +125,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
 	at.set, at.value = s, value
 	if sig != nil {
-		at.operation, at.program = sig.Operation, cmp.Or(at.program, sig.Program)
+		at.operation = sig.Operation
+		at.program = cmp.Or(s.programOfUnit(s.UnitIn(sig, at.Text)), at.program, sig.Program)
 	}
 	namesCause := false // the reason does
 	if r != nil {
@@ -133,6 +136,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
 		namesCause = len(confirmed) > 0 || r.Class.NamesCause()
 		at.settle(string(ErrorUnknown), logic.No)
+		if r.Passing && s.hasSpecificError(at.Text) { // each platform has its own words for a failed connection
+			at.reason = strings.ToLower(r.Summary)
+		}
 		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.isFor(PeerErrorUnknown) }) {
 			at.settle(string(PeerErrorUnknown), logic.No) // asking once is enough
 		}
@@ -160,8 +166,32 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Title = fmt.Sprintf(`%s logged "%s"`, Capitalize(writer), words)
 		m.Summary = "The message does not show its cause. One possibility: " + asSentence(sig.Title) + " " + m.Summary
 	}
+	if sig.Bug != nil {
+		m.References = append([]string{sig.Bug.URL()}, m.References...)
+	}
+	at.addAdvice(m, confirmed, possible, namesCause)
+	return m
+}
+
+// addAdvice adds the causes and steps of the signature of m to those of its reason, as far as the line's innermost
+// error leaves room for them. namesCause is set if the reason says what is wrong.
+func (l *LineContext) addAdvice(m *Meaning, confirmed, possible []Cause, namesCause bool) {
+	s, sig, r := l.set, m.Signature, m.Reason
+	steps, first := l.selectSteps(l.withOwnUnit(l.offered(sig.Steps.Get())), lineAdvice)
+	inner := foreseen
+	if len(confirmed) == 0 && !l.hasStepForLine(steps) {
+		inner = l.judgeInnerError(sig, r)
+	}
+	m.UnknownError = inner == unknownCause || inner == unknownDetail
+	switch {
+	case inner == unknownCause && len(possible) > 0: // the steps of a rule without causes presume none
+		m.Steps = l.adviseOnUnknownError(steps)
+		return
+	case inner == knownCause && len(possible) > 0 && len(m.Steps) > 0:
+		m.Steps = l.adviseOnKnownError(m.Steps, steps)
+		return
+	}
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
-	steps, first := at.selectSteps(at.offered(sig.Steps.Get()), lineAdvice)
 	// A confirmed cause that brings its own fix excludes the steps for the other causes.
 	if len(confirmed) > 0 && slices.ContainsFunc(steps[:first], s.acts) && (r == nil || r.Class == "") {
 		steps, m.Steps = append(steps[:first:first], generic.Filter(steps[first:], func(st RemediationStep) bool {
@@ -176,11 +206,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	if r != nil && !namesCause && !sig.Symptom && slices.ContainsFunc(steps, s.acts) {
 		m.Steps = nil // they would only repeat the rule's
 	}
-	m.Steps = slices.Concat(at.fillFromLine(steps[:first], value), m.Steps, at.fillFromLine(steps[first:], value))
-	if sig.Bug != nil {
-		m.References = append([]string{sig.Bug.URL()}, m.References...)
-	}
-	return m
+	m.Steps = slices.Concat(l.fillFromLine(steps[:first], l.value), m.Steps, l.fillFromLine(steps[first:], l.value))
 }
 
 // summary returns the meaning of s, followed by that of its error, in the tense that suits the incident.

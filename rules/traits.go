@@ -89,3 +89,8 @@ func (s *Set) findUsages() map[string]usage {
 func (s *Set) EndsWithProcess(sig *Signature) bool {
 	return s.LayerOf(sig) == ProcessLayer && sig.Category != "storage"
 }
+
+// MayRelay reports whether the error in a line of sig may come from another host, as that of a dial may from any hop.
+func (s *Set) MayRelay(sig *Signature) bool {
+	return s.LayerOf(sig) == DialLayer && (sig.Operation == "" || s.IsOnDemand(sig.Operation))
+}

@@ -7,8 +7,8 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// openEnding matches the end of a format string that is filled with an error: ": %s" or " (%s)".
-var openEnding = textutil.LazyRegexp(`(?:: %[svw]| ?\(%[svw]\))$`)
+// openEnding matches the end of a format string that is filled with an error: ": %s", ", reason=%s" or " (%s)".
+var openEnding = textutil.LazyRegexp(`(?:: %[svw]|, reason=%s| ?\(%[svw]\))$`)
 
 // errorFieldName matches the key of an error field in any log format.
 var errorFieldName = textutil.LazyRegexp(`\berror(?:"\s*:|=)`)
@@ -44,6 +44,7 @@ func (sig *Signature) Wrapper(line string) (wrapper string) {
 func (l *LineContext) causesOf(sig *Signature) (confirmed, possible []Cause) {
 	confirmed, possible = l.classifyCauses(sig.Causes.Get())
 	bare := *l
+	bare.reason = ""
 	if bare.Text = sig.Wrapper(l.Text); bare.Text == "" {
 		return confirmed, possible
 	}

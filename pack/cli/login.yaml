@@ -126,7 +126,7 @@ signatures:
       - cause: The address has a space, an extra colon or no hostname.
       - cause: The hostname starts with `http`, so the CLI does not prepend `https://`.
         check: the address looks like `httpd.example.com:1280`.
-        if: {text: [URL supplied]}
+        if: {not-text: ['controller URL:']}
     steps:
       - repair: Use the full URL, `https://<host>:<port>`, with no path after the port.
 

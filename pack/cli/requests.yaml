@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: cli-request-fails
-    title: CLI request to the controller failed
+    title: Request to the controller's API failed
     category: commands
     severity: warning
     program: cli
@@ -16,7 +16,7 @@ signatures:
       - 'Post "%s/edge/client/v1/%s": %s'
       - 'Post "%s/edge/management/v1/%s": %s'
       - 'Get "%s/.well-known/est/cacerts": %s'
-    meaning: A CLI command or router enrollment could not complete its request to the controller's API.
+    meaning: The client got no response from the controller.
     causes:
       - cause: The controller is down, or the address or port is wrong.
         check: run `nc -vz -w 5 <host> <port>`.

@@ -8,6 +8,7 @@ installations:
     - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR'}
     - {component: router, run-on: "the router's (?:host|machine)", commands: ziti-router}
     - {component: tunneler, run-on: "the (?:client|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
+  local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
   types:
     - id: package
       excludes: PowerShell|Windows

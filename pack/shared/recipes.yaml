@@ -904,9 +904,9 @@ recipes:
           `after/`, and compare.
         command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
         if: {known: by-line}
-      - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {nodes|the affected host}.
+      - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts|the affected host}.
         if: {known: by-retry}
-      - confirm: Retry what failed, and confirm that the error does not recur on {nodes|the affected host}.
+      - confirm: Retry what failed, and confirm that the error does not recur on {named-hosts|the affected host}.
         if: {known: by-absence}
 
   - id: recipe-find-policy-change

@@ -99,12 +99,15 @@ signatures:
       - check: Check the client version and API endpoint.
         command: zrok2 version; zrok2 status
         run-on: the zrok host
+        for: not connection-refused
       - repair: Install a client with the same major version as the instance.
         for: not connection-refused
-      - check: For a network error, check that the API is reachable.
+      - check: Check that the API is reachable.
         command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
         run-on: the zrok host
-        for: [not does-not-match, connect-fails]
+        for: not does-not-match
+      - repair: If the endpoint is correct but unreachable, try another network to rule out a firewall or proxy.
+        for: not does-not-match
 
   - id: zrok-agent-not-running
     title: zrok agent is not running

@@ -16,13 +16,10 @@ import (
 // maxHeadlineErrorLen is the length beyond which an error is shortened in a headline.
 const maxHeadlineErrorLen = 100
 
-// maxEvidenceLen is the length beyond which the answer may shorten a line of evidence.
-const maxEvidenceLen = 120
-
 // quoteError puts the log's own words into a finding: the innermost error opens the summary, or becomes the
 // headline if all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left
 // alone, since no single error decides them.
-func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+func quoteError(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
 	ev, e := decisiveEvidence(d, c)
 	if ev == nil {
 		return
@@ -56,9 +53,7 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Nod
 	default:
 		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
 		d.Quotation = fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
-		isUnknown := c.Reason == nil && d.EstablishedCause() == "" && c.Signature.Wrapper(ev.Text) != ""
-		isLong := len(e.Msg) > maxEvidenceLen && len(f.Error) > maxEvidenceLen/2
-		d.QuoteWhole = isUnknown && isLong && !rules.HasAPIError(ev.Text)
+		d.QuoteWhole = advice.Meaning != nil && advice.Meaning.UnknownError
 		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
 			d.Quotation = fmt.Sprintf(`The log shows "%s".`, quote)
 		}

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -38,6 +39,11 @@ func (d *draft) confirmation() []diagnosis.Step {
 	values := map[string]string{
 		"nodes": listNames(d.Nodes), "services": listNames(id.Services),
 		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(),
+	}
+	if n := d.onlyNodeNamedAfterFile(); n != nil {
+		values["nodes"] = "the " + cmp.Or(d.set.ComponentNoun(n.Kind, "", ""), "process")
+	} else {
+		values["named-hosts"] = values["nodes"]
 	}
 	maps.Copy(values, d.placeAndPeriod())
 	if len(id.Clients) == 1 {

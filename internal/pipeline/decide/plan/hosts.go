@@ -3,6 +3,7 @@ package plan
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -57,6 +58,21 @@ func (d *draft) withoutFileName(on diagnosis.RunOn) diagnosis.RunOn {
 		return diagnosis.RunOn{Place: "the " + on.Place, Manner: on.Manner}
 	}
 	return on
+}
+
+// onlyNodeNamedAfterFile returns the only node if nothing but its source gives it a name, or else nil.
+func (d *draft) onlyNodeNamedAfterFile() *diagnosis.Node {
+	if len(d.nodes) != 1 || d.nodes[0].ID != "" {
+		return nil
+	}
+	n := &d.nodes[0]
+	if known := d.Finding.Scope.History.Node(n.Name); known != nil && known.ZitiName != "" {
+		return nil
+	}
+	if !slices.ContainsFunc(n.Sources, func(source string) bool { return strings.Contains(source, n.Name) }) {
+		return nil
+	}
+	return n
 }
 
 // maxNamed is how many names a step lists before it counts the rest.

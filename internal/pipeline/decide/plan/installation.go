@@ -33,6 +33,7 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 	}
 	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
+	a.detectWindows(found)
 	a.markClustered(whole)
 	for _, p := range whole.History.Parts() {
 		for _, st := range p.Now().Members {
@@ -187,6 +188,19 @@ func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *histo
 	}
 }
 
+// detectWindows recognizes Windows by the program or the wording of a finding's line, where no path has shown it.
+func (a *stepAdapter) detectWindows(found []*finding.Linked) {
+	for _, c := range found {
+		if c.Kind != finding.Signature {
+			continue
+		}
+		m := c.LastLine()
+		if a.installations[m.Node].ID() == "" && slices.Contains(a.set.PlatformsOf(c.Signature, m.Text), "windows") {
+			a.installations[m.Node], _ = a.detector.ByID("windows")
+		}
+	}
+}
+
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
 // assumed to be installed like the others, provided that the others all agree.
@@ -207,13 +221,14 @@ func (a *stepAdapter) targetInstallation(
 			meant = append(meant, n)
 		}
 	}
+	needsServer := kind == diagnosis.Controller || kind == diagnosis.Router
 	isOnlyWindows := len(a.nodes) == 1 && a.nodes[0].Installation == "windows"
 	switch {
 	case len(meant) == 1:
 		return a.installations[meant[0].Name], meant[0].Version
 	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
 		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
-	case on.Place == "" && isOnlyWindows && strings.HasPrefix(command, "ziti "):
+	case isOnlyWindows && a.detector.IsLocal(on.Place) && (!needsServer || strings.HasPrefix(command, "ziti ")):
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	}
 	return rules.DetectedInstallation{}, ""

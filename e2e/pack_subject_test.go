@@ -1,0 +1,104 @@
+package e2e
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/rules"
+)
+
+func noValue(string) string { return "" }
+
+func TestInnerError_UnknownOneDropsUsualCauses(t *testing.T) {
+	t.Parallel()
+	pack, checked := builtInPack(t), 0
+	forEachWrapper(t, inventedError, func(sig *rules.Signature, _, msg string) {
+		m := pack.Describe(sig, nil, rules.LineContext{Text: msg, Error: inventedError}, noValue)
+		if !m.UnknownError || sig.Class != "" || matchesPattern(`(?i)pars|valid|dec[or]|unmarshal|verif`, msg) {
+			return
+		}
+		if checked++; len(m.Causes) > 0 {
+			t.Errorf("%s: %q has the causes %v", sig.ID, msg, m.Causes)
+		}
+	})
+	if t.Logf("%d messages", checked); checked < 200 {
+		t.Errorf("only %d messages have an unknown error", checked)
+	}
+}
+
+func TestInnerError_WordingOfPlatformChangesNoCause(t *testing.T) {
+	t.Parallel()
+	const linux, windows = "connection reset by peer", "An existing connection was forcibly closed by the remote host."
+	pack := builtInPack(t)
+	forEachWrapper(t, linux, func(sig *rules.Signature, _, msg string) {
+		want := describeLine(pack, sig, msg)
+		got := describeLine(pack, sig, strings.Replace(msg, linux, windows, 1))
+		if want.Reason != nil && confirmedCause(got) != confirmedCause(want) {
+			t.Errorf("%s: got %q, want %q", sig.ID, confirmedCause(got), confirmedCause(want))
+		}
+	})
+}
+
+func TestSubject_GoTunnelerHasNoPackagedUnit(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	for _, sig := range pack.Signatures {
+		if sig.Program != "tunnel" {
+			continue
+		}
+		for _, st := range pack.Describe(sig, nil, rules.LineContext{Kind: diagnosis.Tunneler}, noValue).Steps {
+			if strings.Contains(st.Machine, "tunneler's") && matchesPattern(`ctl [\w -]*ziti-router`, st.Command) {
+				t.Errorf("%s: %s", sig.ID, st.Command)
+			}
+		}
+	}
+}
+
+func TestSubject_NoVariableIsNamedAfterAMatch(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	internal := regexp.MustCompile(`MY_(?:DIAL|WAIT|LACK|LOSS|LOST|GONE|REFUSAL|FAILS|F)_\w+`)
+	for _, rule := range pack.Diagnoses {
+		for _, st := range pack.ExpandSteps(rule.Remedy.Get()) {
+			names := slices.DeleteFunc(internal.FindAllString(st.Command, -1),
+				func(name string) bool { return matchesPattern(`_(?:ID|ADDRESS|DATADIR)$`, name) })
+			if len(names) > 0 {
+				t.Errorf("%s: %v", rule.ID, names)
+			}
+		}
+	}
+}
+
+func TestSubject_ComesFromTheLine(t *testing.T) {
+	t.Parallel()
+	const request = `Post "https://ctrl.corp.example:1280/edge/client/v1/authenticate": `
+	login := goLine("08:00:00", "error", "no apiSession, authentication attempt failed: "+request+
+		"dial tcp 192.0.2.7:1280: connect: connection refused")
+	zrok := func(failure string) string {
+		return fmt.Sprintf("[ERROR]: unable to share (client version error accessing api endpoint "+
+			"'https://zrok.corp.example/': %s)\n", failure)
+	}
+	reset := zrok("wsasend: An existing connection was forcibly closed by the remote host.")
+	for name, c := range map[string]struct{ log, want, not string }{
+		"an SDK with a known error": {login, "192.0.2.7 1280", "CLI|enrollment"},
+		"Windows and an API":        {reset, `curl\.exe -sSI https://zrok\.corp\.example`, "Install a client|sudo"},
+		"a source is no host":       {reset, "error on the affected host", "on stdin"},
+		"an unknown error": {
+			cLine("08:00:00", "ERROR", "conn[0.1/a/Connecting](wiki) failed to connect, reason=quux lattice drifted"),
+			`reported "quux lattice drifted"`, "terminators|backend",
+		},
+		"a unit": {
+			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",
+			"journalctl -u ziti-router@b ", "<unit>|MY_UNIT",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := runZlog(t, c.log, "diagnose")
+			checkText(t, out, c.want, c.not)
+		})
+	}
+}

@@ -1,0 +1,116 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/fastre"
+	"zlog/internal/base/generic"
+	"zlog/internal/base/logic"
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+)
+
+// An innerError says how the error inside a wrapper relates to the wrapper's rule.
+type innerError int
+
+const (
+	foreseen      innerError = iota // the rule was written for it, or the line wraps no error
+	unknownDetail                   // no rule knows it, but the wrapper itself says what is wrong
+	unknownCause                    // no rule knows it, and the wrapper says only what failed
+	knownCause                      // a reason explains it, and the wrapper's rule is about other causes
+)
+
+// judgeInnerError classifies the error of a line that confirms no cause of sig. r is its reason, or nil.
+func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
+	if l.Error == "" || sig.Bug != nil || sig.Severity == diagnosis.Info {
+		return foreseen
+	}
+	wrapper := sig.Wrapper(l.Text)
+	if wrapper == "" {
+		return foreseen
+	}
+	if r != nil {
+		isSpecific := r.Class != "" || r.Passing && r.Owner != "self" && l.set.hasSpecificError(l.Error)
+		isAboutIt := l.set.wrapperIs("connection", wrapper+"\n"+sig.Title) || sig.mentions(r.Summary)
+		leavesDamage := r.Class == Resource && l.set.RetrySettings(sig) == nil // which only the rule can repair
+		if isSpecific && !isAboutIt && !leavesDamage {
+			return knownCause
+		}
+		return foreseen
+	}
+	isValue := len(proseWord().FindAllString(l.Error, 2)) < 2 // such as a path or a code
+	switch {
+	case isValue || l.set.IsRejection(l.Text) || l.set.hasSpecificError(l.Error) || sig.mentions(l.Error):
+		return foreseen
+	case sig.Class != "" || l.set.wrapperIs("verdict", wrapper):
+		return unknownDetail
+	}
+	return unknownCause
+}
+
+// wrapperIs reports whether the words of a wrapper are of a kind that the clues define.
+func (s *Set) wrapperIs(kind, words string) bool {
+	return slices.ContainsFunc(s.clues.Wrappers, func(t Term) bool {
+		return t.Name == kind && fastre.Cached(t.Value).Matches(words)
+	})
+}
+
+var proseWord = textutil.LazyRegexp(`(?:^|[ /(])[A-Za-z]{2,}(?:$|\b[,:)]?)`)
+
+// mentions reports whether the texts, advice or samples of sig have an error, or three consecutive words of it.
+func (sig *Signature) mentions(failure string) bool {
+	own := slices.Concat(sig.messages(), sig.Samples.Get().Match,
+		[]string{sig.Title, sig.Meaning.data, sig.Causes.data, sig.Steps.data})
+	text, words := " "+strings.Join(letterRuns(strings.Join(own, " ")), " ")+" ", letterRuns(failure)
+	n := min(len(words), 3)
+	for i := 0; i+n <= len(words); i++ {
+		if strings.Contains(text, " "+strings.Join(words[i:i+n], " ")+" ") {
+			return true
+		}
+	}
+	return false
+}
+
+func letterRuns(text string) []string {
+	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r < 'a' || r > 'z' })
+}
+
+// adviseOnKnownError returns the steps of a reason, and those of the wrapper that hold whatever the cause is.
+func (l *LineContext) adviseOnKnownError(ofReason []diagnosis.Step, own []RemediationStep) []diagnosis.Step {
+	return slices.Concat(ofReason, l.fillFromLine(generic.Filter(own, fitsAnyError), l.value))
+}
+
+// adviseOnUnknownError returns the steps of a wrapper up to the first repair that presumes a cause, since the later
+// steps may depend on that repair. The steps for any unknown error take their place.
+func (l *LineContext) adviseOnUnknownError(own []RemediationStep) []diagnosis.Step {
+	end := firstPresumingRepair(own)
+	kept := slices.Concat(own[:end], generic.Filter(own[end:], fitsAnyError))
+	return slices.Concat(l.fillFromLine(kept, l.value), l.set.UnknownErrorSteps(l.program))
+}
+
+// firstPresumingRepair returns the index of the first repair, or len(steps) if that repair states its own condition.
+// The repairs after such a one may complete it.
+func firstPresumingRepair(steps []RemediationStep) int {
+	i := slices.IndexFunc(steps, func(st RemediationStep) bool {
+		return st.Purpose == diagnosis.ToRepair && !st.isFor(AnyCause)
+	})
+	if i < 0 || strings.HasPrefix(steps[i].Do, "If ") {
+		return len(steps)
+	}
+	return i
+}
+
+// fitsAnyError reports whether a step is safe and useful without the steps around it.
+func fitsAnyError(st RemediationStep) bool {
+	return st.Purpose == diagnosis.ToRestore || st.Purpose == diagnosis.ToConfirm ||
+		st.isFor(AnyCause) && !st.Risky && st.Recipe == ""
+}
+
+// hasStepForLine reports whether the line confirms what one of the steps is for.
+func (l *LineContext) hasStepForLine(steps []RemediationStep) bool {
+	return slices.ContainsFunc(steps, func(st RemediationStep) bool {
+		truth, _ := l.judgeAll(st.For, &st)
+		return truth == logic.Yes && len(st.Causes) > 0
+	})
+}

@@ -1,0 +1,67 @@
+package rules
+
+import (
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// UnitOf returns the packaged systemd unit of a node, from the program that logs one of its lines or else from its
+// kind. It returns "" if neither tells.
+func (s *Set) UnitOf(kind diagnosis.Kind, program string) string {
+	if isGoTunneler(kind, program) {
+		return ""
+	}
+	for _, name := range []string{program, string(kind)} {
+		for _, t := range s.network.Units {
+			if t.Name == name {
+				return t.Value
+			}
+		}
+	}
+	return ""
+}
+
+// isGoTunneler reports whether a node is `ziti tunnel`, for which no package has a unit.
+func isGoTunneler(kind diagnosis.Kind, program string) bool {
+	return kind == diagnosis.Tunneler && (program == "tunnel" || program == "sdk")
+}
+
+// UnitIn returns the unit that a line of sig is about, or "". Only the messages of a supervisor count, since a
+// program's own may quote any text.
+func (s *Set) UnitIn(sig *Signature, text string) string {
+	if sig.Program != "deployment" {
+		return ""
+	}
+	return s.lineValues.extract(".supervised", text)
+}
+
+// programOfUnit returns the program that a packaged unit runs, or "".
+func (s *Set) programOfUnit(unit string) string {
+	for _, t := range s.network.Units {
+		if t.Value == unit {
+			return t.Name
+		}
+	}
+	return ""
+}
+
+// withOwnUnit adapts the steps that are written for a router's built-in tunneler to a log that shows no router.
+func (l *LineContext) withOwnUnit(steps []RemediationStep) []RemediationStep {
+	unit := l.set.UnitOf(diagnosis.Router, "")
+	if unit == "" || !isGoTunneler(l.Kind, l.program) {
+		return steps
+	}
+	for i := range steps {
+		st := &steps[i]
+		if l.set.RunOnKind(st.RunOn) != diagnosis.Tunneler || !strings.Contains(st.Command, " "+unit) {
+			continue
+		}
+		st.RunOn = inParentheses().ReplaceAllString(st.RunOn, "")
+		if usesItsFiles := strings.Contains(l.set.DefaultCommand(st.Command), "/"+unit); usesItsFiles {
+			st.Command = ""
+		}
+		st.Command = strings.ReplaceAll(st.Command, " "+unit, " {.unit|the systemd unit that runs the tunneler}")
+	}
+	return steps
+}
