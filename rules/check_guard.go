@@ -16,7 +16,8 @@ import (
 // add appends more, the clue patterns of one rule file, to c. It reports invalid regular expressions to d, at their
 // place under the file's root node.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
-	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine, more.Risks, more.Rejections)
+	patterns := slices.Concat(more.Stages, more.Platforms, more.Versions, more.Routine, more.Risks, more.Rejections,
+		more.Wrappers)
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
@@ -34,6 +35,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	}
 	c.Versions, c.Routine = append(c.Versions, more.Versions...), append(c.Routine, more.Routine...)
 	c.Risks, c.Rejections = append(c.Risks, more.Risks...), append(c.Rejections, more.Rejections...)
+	c.Wrappers = append(c.Wrappers, more.Wrappers...)
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 

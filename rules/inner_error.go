@@ -33,8 +33,7 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 	if r != nil {
 		isSpecific := r.Class != "" || r.Passing && r.Owner != "self" && l.set.hasSpecificError(l.Error)
 		isAboutIt := l.set.wrapperIs("connection", wrapper+"\n"+sig.Title) || sig.mentions(r.Summary)
-		leavesDamage := r.Class == Resource && l.set.RetrySettings(sig) == nil // which only the rule can repair
-		if isSpecific && !isAboutIt && !leavesDamage {
+		if isSpecific && !isAboutIt {
 			return knownCause
 		}
 		return foreseen
@@ -74,6 +73,14 @@ func (sig *Signature) mentions(failure string) bool {
 
 func letterRuns(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r < 'a' || r > 'z' })
+}
+
+// mayLeaveDamage reports whether a failure may need the rule's repairs whatever caused it: nothing retries it, and
+// some step is drastic, such as a restart or a new enrollment.
+func (s *Set) mayLeaveDamage(sig *Signature, steps []RemediationStep) bool {
+	return s.RetrySettings(sig) == nil && slices.ContainsFunc(steps, func(st RemediationStep) bool {
+		return st.Warning != "" || st.Impact != "" || st.Recipe != ""
+	})
 }
 
 // adviseOnKnownError returns the steps of a reason, and those of the wrapper that hold whatever the cause is.

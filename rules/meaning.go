@@ -159,7 +159,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	}
 	m.Summary = sig.summary(m.Summary, at.Resolved, value)
 	if words := at.wordsOfUnprovenBug(sig); words != "" {
-		writer := cmp.Or(componentNouns[sig.Program], "process")
+		writer := cmp.Or(s.ComponentNoun(at.Kind, at.program, ""), "process")
 		if at.Anonymous {
 			writer = "process"
 		}
@@ -184,10 +184,14 @@ func (l *LineContext) addAdvice(m *Meaning, confirmed, possible []Cause, namesCa
 	}
 	m.UnknownError = inner == unknownCause || inner == unknownDetail
 	switch {
-	case inner == unknownCause && len(possible) > 0: // the steps of a rule without causes presume none
+	case inner == foreseen || inner == unknownDetail:
+	case len(possible) == 0: // the steps of a rule without causes presume none
+	case s.mayLeaveDamage(sig, steps):
+		possible = nil
+	case inner == unknownCause:
 		m.Steps = l.adviseOnUnknownError(steps)
 		return
-	case inner == knownCause && len(possible) > 0 && len(m.Steps) > 0:
+	case len(m.Steps) > 0:
 		m.Steps = l.adviseOnKnownError(m.Steps, steps)
 		return
 	}

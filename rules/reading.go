@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/event"
-"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/effect"
 )
 
 // A Reading is what the text of a matched line says, beyond its signature.
@@ -58,9 +58,9 @@ func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {
 	key := fnv.New64a()
 	key.Write(binary.LittleEndian.AppendUint32([]byte(longest), m.Words))
 	for _, name := range subjectCaptures {
-if isClientChannel := name == "peer" && m.Effect == effect.Dial; !isClientChannel {
-key.Write([]byte("\x00" + m.Capture(name)))
-}
+		if isClientChannel := name == "peer" && m.Effect == effect.Dial; !isClientChannel {
+			key.Write([]byte("\x00" + m.Capture(name)))
+		}
 	}
 	for _, ref := range refs {
 		isClientID := ref.Kind == "tunneler" && ref.Name == "" // it is in a field, which a quotation leaves out

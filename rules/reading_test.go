@@ -17,7 +17,7 @@ func TestRead_OnlyQuotedValuesTellRepeatsApart(t *testing.T) {
 		`hosted_service[a] client[%s]: failed`:                                                true,
 		`ctrl[a] request[/%s] failed`:                                                         true,
 		`{"authMethod":"cert","identityId":%q,"msg":"not allowed"}`:                           false,
-`{"_context":"u{reconnecting}-\u003ei{%s/x}","msg":"hello failed"}`: false,
+		`{"_context":"u{reconnecting}-\u003ei{%s/x}","msg":"hello failed"}`:                   false,
 	} {
 		message := func(router string) uint64 { return set.Read(&event.Match{Text: fmt.Sprintf(form, router)}).Message }
 		if got := message("ra") != message("rb"); got != differ {

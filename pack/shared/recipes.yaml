@@ -904,10 +904,14 @@ recipes:
           `after/`, and compare.
         command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
         if: {known: by-line}
-      - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts|the affected host}.
-        if: {known: by-retry}
-      - confirm: Retry what failed, and confirm that the error does not recur on {named-hosts|the affected host}.
-        if: {known: by-absence}
+      - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts}.
+        if: {known: by-retry, unknown: no-host}
+      - confirm: Confirm that the next attempt to {operation} succeeds.
+        if: {known: by-retry, unknown: named-hosts}
+      - confirm: Retry what failed, and confirm that the error does not recur on {named-hosts}.
+        if: {known: by-absence, unknown: no-host}
+      - confirm: Retry what failed, and confirm that the error does not recur.
+        if: {known: by-absence, unknown: named-hosts}
 
   - id: recipe-find-policy-change
     title: Find the change that interrupted access

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -33,6 +34,17 @@ func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 		}
 		d.Alternatives = slices.Insert(d.Alternatives, at, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})
 		d.References = append(d.References, sig.Bug.URL())
+	}
+}
+
+// noteResemblingBugs names the known bugs whose frames are in the stack trace of a crash, but do not prove its cause.
+func noteResemblingBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
+	for _, sig := range bugs.Possible {
+		if len(sig.Frames) == 0 {
+			continue
+		}
+		d.Summary += " The stack trace resembles that of " + diagnosis.LowerFirstWord(sig.AsPossibleCause().Cause) + "."
+		textutil.AppendUnique(&d.References, sig.Bug.URL())
 	}
 }
 

@@ -42,6 +42,9 @@ func (d *draft) confirmation() []diagnosis.Step {
 	}
 	if n := d.onlyNodeNamedAfterFile(); n != nil {
 		values["nodes"] = "the " + cmp.Or(d.set.ComponentNoun(n.Kind, "", ""), "process")
+		values["no-host"] = "yes"
+	} else if len(d.Nodes) == 0 {
+		values["no-host"] = "yes"
 	} else {
 		values["named-hosts"] = values["nodes"]
 	}
