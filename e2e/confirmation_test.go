@@ -32,7 +32,7 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 		"a crash":                {first(crashed), "start and stay up", true},
 		"a running process":      {first("", "testdata/logs/never-initialized"), "does not recur on ctrl1", false},
 		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "laptop-17 connects to er2", true},
-		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "does not recur on ctrl1", false},
+		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "does not recur.", false},
 		"a removed member":       {first("", "testdata/raft/removed-running"), "no longer running", false},
 	} {
 		last := c.finding.Remediation[len(c.finding.Remediation)-1]

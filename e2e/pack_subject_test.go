@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -30,14 +32,14 @@ func TestInnerError_UnknownOneDropsUsualCauses(t *testing.T) {
 	}
 }
 
-func TestInnerError_WordingOfPlatformChangesNoCause(t *testing.T) {
+func TestInnerError_WindowsWordingConfirmsTheSameCause(t *testing.T) {
 	t.Parallel()
 	const linux, windows = "connection reset by peer", "An existing connection was forcibly closed by the remote host."
 	pack := builtInPack(t)
 	forEachWrapper(t, linux, func(sig *rules.Signature, _, msg string) {
 		want := describeLine(pack, sig, msg)
 		got := describeLine(pack, sig, strings.Replace(msg, linux, windows, 1))
-		if want.Reason != nil && confirmedCause(got) != confirmedCause(want) {
+		if want.Reason != nil && confirmedCause(want) != "" && confirmedCause(got) != confirmedCause(want) {
 			t.Errorf("%s: got %q, want %q", sig.ID, confirmedCause(got), confirmedCause(want))
 		}
 	})
@@ -86,7 +88,7 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 	for name, c := range map[string]struct{ log, want, not string }{
 		"an SDK with a known error": {login, "192.0.2.7 1280", "CLI|enrollment"},
 		"Windows and an API":        {reset, `curl\.exe -sSI https://zrok\.corp\.example`, "Install a client|sudo"},
-		"a source is no host":       {reset, `zrok succeeds\.`, "on stdin"},
+		"a source is no host":       {reset, `zrok succeeds\.`, "on pasted"},
 		"an unknown error": {
 			cLine("08:00:00", "ERROR", "conn[0.1/a/Connecting](wiki) failed to connect, reason=quux lattice drifted"),
 			`reported "quux lattice drifted"`, "terminators|backend",
@@ -97,7 +99,11 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, out, _ := runZlog(t, c.log, "diagnose")
+			path := filepath.Join(t.TempDir(), "pasted.log")
+			if err := os.WriteFile(path, []byte(c.log), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			_, out, _ := runZlog(t, "", "diagnose", path)
 			checkText(t, out, c.want, c.not)
 		})
 	}

@@ -10,7 +10,7 @@ import (
 // captureNouns has the reader's word for the captures of facts that are named after their place in a dial.
 var captureNouns = map[string]string{
 	"ingress": "initiating-router", "egress": "terminating-router", "client": "identity", "one": "service",
-	"check": "posture-check", "dial.host": "hosting-identity", "dial.name": "hostname",
+	"check": "posture-check", "new": "new-address", "dial.host": "hosting-identity", "dial.name": "hostname",
 }
 
 // variableName returns what a command calls an unknown value. In {wait.file}, "wait" is the name of a match, which

@@ -10,7 +10,7 @@ signatures:
     texts:
       - module script but the server responded with a MIME type of "text/html" # Chrome, Edge
       - because its MIME type ('text/html') is not executable # Chrome, Edge
-      - was blocked because of a disallowed MIME type (“text/html”) # Firefox
+      - was blocked because of a disallowed MIME type (%stext/html%s) # Firefox
     meaning: The browser received HTML when it requested the console's scripts. The network and the CLI are unaffected.
     causes:
       - cause: The browser cached the index page of an older console version.
