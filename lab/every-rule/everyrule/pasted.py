@@ -52,7 +52,7 @@ def pasted_crash(rule, source):
     frames, message = as_list(rule["frames"]), rule.get("panic", "")
     if source.name != "windows":
         return go_crash(message or NIL_POINTER, frames, "zrok" if source.name == "zrok" else "ziti")
-    exception = f"{message or 'System.InvalidOperationException'}: The operation failed."
+    exception = f"{message or 'System.InvalidOperationException'}: Invalid state."
     head = f"[{TIME}] ERROR\tZitiDesktopEdge.App\tunhandled exception\t{exception}"
     return "\n".join([head, *(f"   at {frame}(Object sender)" for frame in frames)])
 
@@ -67,3 +67,13 @@ def pastes_of(rule, source):
         if " " in entry["text"] and not entry.get("generic"):  # a bare code or common words need their context
             found.append(Failure(pasted_line(entry["text"], rule, source), "text"))
     return found
+
+
+def on_windows(record):
+    """Return a record of the C SDK after lines that only the tunneler for Windows logs."""
+    identity = r"C:\Windows\system32\config\systemprofile\AppData\Roaming\NetFoundry\laptop-42.json"
+    startup = [
+        ("INFO", "ziti-edge-tunnel:tun.c:194 tun_open() Wintun v0.14 loaded"),
+        ("INFO", f"ziti-edge-tunnel:ziti-edge-tunnel.c:420 load_id_cb() identity[{identity}] loaded"),
+    ]
+    return [f"[{TIME}] {level:>7} {text}" for level, text in [*startup, record]]

@@ -57,7 +57,9 @@ def go_crash(message, frames, product="ziti"):
 
 def c_crash(message, frames):
     head = "Program received signal SIGSEGV, Segmentation fault."
-    if message not in head:
+    if message == "Bus error":
+        head = "Program received signal SIGBUS, Bus error."
+    elif message not in head:
         head = message.replace("double free detected", "free(): double free detected in tcache 2")
         head += "\nProgram received signal SIGABRT, Aborted."
     calls = [

@@ -2,7 +2,9 @@
 
 import re
 
+from .cases import Answer
 from .common import words
+from .pasted import on_windows
 
 LINUX_COMMAND = re.compile(
     r"(?:^|[`|;&(] *)(?:sudo|systemctl|journalctl|resolvectl|timedatectl|coredumpctl|getent|dmesg|iptables|chown|chmod"
@@ -35,14 +37,24 @@ def internal_names(rule):
     return {f"{match}-{value}" for match, value in references if match not in OPERATORS_NOUNS}
 
 
+def linux_commands(answer):
+    """Yield the steps for a Windows host that need Linux."""
+    for step in answer.lead["remediation"] if answer.lead else []:
+        command = step.get("command", "")
+        is_elsewhere = re.search("controller|router|hosting|server", step.get("machine", ""))
+        if not is_elsewhere and LINUX_COMMAND.search(f"{command}\n{step['do']}"):
+            yield "Linux command", command or step["do"]
+
+
 def wrong_subjects(case, steps):
     """Yield what an answer says about another platform, a host that is a file, or a value that only a rule knows."""
     text, node = case.failing.text, case.program.node
+    if case.program.name == "windows":
+        yield from linux_commands(case.failing)
+    elif case.rule.get("program") == "sdk-c" and isinstance(case.failure.record, tuple):  # it runs on every platform
+        yield from linux_commands(Answer(case, "windows", on_windows(case.failure.record)))
     for step in steps:
         command, machine = step.get("command", ""), step.get("machine", "")
-        is_elsewhere = re.search("controller|router", machine)
-        if case.program.name == "windows" and not is_elsewhere and LINUX_COMMAND.search(f"{command}\n{step['do']}"):
-            yield "Linux command", command or step["do"]
         if FILE_AS_HOST.search(command) or machine == case.file or case.is_pasted and machine == node:
             yield "file as host", f"{machine}: {command}"
     if match := re.search(rf"\b(?:[Oo]n|ssh)\s+{re.escape(node if case.is_pasted else case.file)}\b", text):
