@@ -61,7 +61,7 @@ func newMessageIndex(sigs []*Signature) *messageIndex {
 	}
 	for i, sig := range sigs {
 		if len(sig.Frames) > 0 { // its texts are on other lines, and prove nothing without the stack
-			add(&frames, messageRef{signature: i}, longestUnescapedOf(sig.Frames))
+			add(&frames, messageRef{signature: i}, longestUnescapedOf(sig.unversionedFrames()))
 			continue
 		}
 		for j := range sig.Texts {
@@ -117,7 +117,7 @@ func (r messageRef) compile(set *Set) *messagePattern {
 		st.size = totalLiteralLen(st.parts)
 		st.short = st.size < minEmbeddedTextLen
 	} else {
-		st.frames, st.size = sig.Frames, len(strings.Join(sig.Frames, ""))
+		st.frames, st.size = sig.unversionedFrames(), len(strings.Join(sig.Frames, ""))
 		st.fatal = sig.Bug != nil && sig.Severity == diagnosis.Critical
 	}
 	return st
@@ -185,7 +185,7 @@ func (m *Matcher) selectText(e *event.Event) textSelector {
 		}
 	}
 	if hasStack(e.Text) {
-		m.found = m.set.messages().frames.Find(e.Text, m.found[:0])
+		m.found = m.set.messages().frames.Find(stripMajorVersions(e.Text), m.found[:0])
 		for _, h := range m.found {
 			x.consider(m.pattern(h.Owner), "", -1)
 		}
@@ -249,10 +249,19 @@ func (s *textSelector) beats(a, b *textMatch) bool {
 	if isHarmless(a) != isHarmless(b) && HasErrorPrefix(s.Text) {
 		return isHarmless(b)
 	}
+	if first, second := s.disownsCLI(a, b), s.disownsCLI(b, a); first != second {
+		return first
+	}
 	if inner, outer := s.wraps(b, a), s.wraps(a, b); inner != outer {
 		return inner
 	}
 	return a.score > b.score || a.score == b.score && a.signature < b.signature
+}
+
+// disownsCLI reports whether outer shows that another client printed inner, an error that the CLI prints too.
+func (s *textSelector) disownsCLI(outer, inner *textMatch) bool {
+	isClient := outer.program == "sdk" || outer.program == "tunnel" || outer.program == "zrok"
+	return isClient && inner.program == "cli" && s.Program != "cli" && outer.encloses(inner)
 }
 
 // wraps reports whether outer only carries inner, which names the cause. An informational message is not a mere
@@ -284,8 +293,10 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		return 4 * p.size
 	}
 	if p.frames != nil {
-		// A log that starts with a library's lines may be from any program that embeds the library.
-		if !own && !set.canAppearIn(e.Program, p.program) || !p.matchesStack(e.Text) {
+		// A log that starts with a library's lines may be from any program that embeds the library. The Windows UI
+		// logs in the tunneler's format.
+		mayBeOwn := own || set.canAppearIn(e.Program, p.program) || isDotNetTrace(e.Text)
+		if !mayBeOwn || !p.matchesStack(e.Text) {
 			return 0
 		}
 		if p.fatal && isRecoveredPanic(e.Text) {
@@ -338,10 +349,17 @@ func isRecoveredPanic(text string) bool {
 	return !hasCrashHeader(text) && strings.Contains(text, "runtime/debug.Stack(")
 }
 
-// stackMarkers finds text that indicates a Go stack trace. Every trace contains at least one marker.
+// stackMarkers finds text that indicates a Go or .NET stack trace. Every trace contains at least one marker.
 var stackMarkers = multimatch.NewSmallFinder([]multimatch.Literal{
-	{Text: "panic: "}, {Text: "fatal error: "}, {Text: "goroutine "},
+	{Text: "panic: "}, {Text: "fatal error: "}, {Text: "goroutine "}, {Text: dotNetFrame},
 })
+
+// dotNetFrame starts each frame of a .NET exception.
+const dotNetFrame = "   at "
+
+func isDotNetTrace(text string) bool {
+	return strings.Contains(text, "Exception") && strings.Contains(text, dotNetFrame)
+}
 
 func hasStack(text string) bool {
 	var room [8]multimatch.Hit
@@ -354,13 +372,11 @@ func (p *messagePattern) matchesStack(text string) bool {
 	if !hasStack(text) { // an ordinary line may name the function that logged it
 		return false
 	}
-	hasHeader := hasCrashHeader(text)
+	hasHeader := hasCrashHeader(text) || isDotNetTrace(text)
 	if p.panic != "" && hasHeader && !strings.Contains(strings.ToLower(text), strings.ToLower(p.panic)) {
 		return false
 	}
-	if strings.Contains(text, "/v") {
-		text = stripMajorVersions(text)
-	}
+	text = stripMajorVersions(text)
 	for _, f := range p.frames {
 		if !strings.Contains(text, f) {
 			return false
@@ -369,8 +385,20 @@ func (p *messagePattern) matchesStack(text string) bool {
 	return true
 }
 
+// unversionedFrames returns the frames of sig in the form in which stack traces are searched.
+func (sig *Signature) unversionedFrames() []string {
+	frames := make([]string, len(sig.Frames))
+	for i, f := range sig.Frames {
+		frames[i] = stripMajorVersions(f)
+	}
+	return frames
+}
+
 // stripMajorVersions removes major versions from import paths such as github.com/openziti/channel/v4.(*impl).rx.
 func stripMajorVersions(text string) string {
+	if !strings.Contains(text, "/v") {
+		return text
+	}
 	var b strings.Builder
 	b.Grow(len(text))
 	for {

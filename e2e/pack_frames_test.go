@@ -1,0 +1,58 @@
+package e2e
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/rules"
+)
+
+// traceOf returns a stack trace with the frames of sig, as its program prints it. In a Go trace, major follows the
+// first element of each frame, as in channel/v4.ReadV2.
+func traceOf(sig *rules.Signature, major string) string {
+	var b strings.Builder
+	switch sig.Program {
+	case "desktop-win":
+		fmt.Fprintf(&b, "[2026-03-03T10:00:00.000Z] ERROR\tZitiDesktopEdge.App\tunhandled exception\t%s: failed\n",
+			cmp.Or(sig.Panic, "System.Exception"))
+		for _, f := range sig.Frames {
+			fmt.Fprintf(&b, "   at %s(Object sender)\n", f)
+		}
+	case "edge-tunnel", "sdk-c":
+		b.WriteString(tunnelerRecord + "Program received signal SIGSEGV, Segmentation fault.\n")
+		for i, f := range slices.Concat(sig.Frames, []string{"uv_run"}) {
+			fmt.Fprintf(&b, "#%d  0x000055d0c3c1a2b4 in %s () at library/ziti.c:310\n", i, f)
+		}
+	default:
+		fmt.Fprintf(&b, "panic: %s\n\ngoroutine 71 [running]:\n", cmp.Or(sig.Panic, "runtime error"))
+		for _, f := range sig.Frames {
+			if i := strings.IndexAny(f, "./"); i > 0 && f[:i] != "main" {
+				f = "github.com/openziti/" + f[:i] + major + f[i:]
+			}
+			fmt.Fprintf(&b, "%s(0xc0012a4000)\n\t/build/impl.go:210 +0x5c\n", strings.TrimSuffix(f, "("))
+		}
+	}
+	return b.String()
+}
+
+func TestPack_FramesMatchInAnyModuleVersion(t *testing.T) {
+	checked := 0
+	for _, sig := range builtInPack(t).Signatures {
+		if len(sig.Frames) == 0 {
+			continue
+		}
+		checked++
+		for _, trace := range slices.Compact([]string{traceOf(sig, ""), traceOf(sig, "/v4")}) {
+			// Several bugs share their frames, so without a version the rule need not lead.
+			if _, out, _ := runZlog(t, trace, "diagnose", "-o", "json"); !strings.Contains(out, `"id": "`+sig.ID+`"`) {
+				t.Errorf("%s does not match\n%s", sig.ID, trace)
+			}
+		}
+	}
+	if checked < 100 {
+		t.Errorf("only %d rules were checked", checked)
+	}
+}
