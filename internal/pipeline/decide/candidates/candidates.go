@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
 	"zlog/rules"
@@ -114,10 +115,14 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 		}
 		return ruledOut[k]
 	}
+	lasts := lastingSignatures(s)
 	// Ruling out a bug searches the line, so that is left until it can change the order.
 	outranks := func(a, b *rules.Signature, m *event.Match) bool {
-		if m.Level >= event.LevelFatal && a.IsFinding() != b.IsFinding() && a.Bug == nil && b.Bug == nil {
-			return a.IsFinding() // a signature that is never reported must not take the line of a crash
+		// A signature that is never reported must not take the line of a crash, or a lasting error on a tie.
+		if a.IsFinding() != b.IsFinding() && a.Bug == nil && b.Bug == nil {
+			if m.Level >= event.LevelFatal || a.Specificity() == b.Specificity() && lasts(a) && lasts(b) {
+				return a.IsFinding()
+			}
 		}
 		return (a.Specificity() > b.Specificity() || isRuledOut(b, m)) && !isRuledOut(a, m)
 	}
@@ -128,6 +133,21 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 		}
 	}
 	return out
+}
+
+// lastingSignatures returns a function that reports whether the lines of a signature kept coming for minutes.
+func lastingSignatures(s *finding.Scope) func(*rules.Signature) bool {
+	lasts := map[*rules.Signature]bool{}
+	return func(sig *rules.Signature) bool {
+		if _, known := lasts[sig]; !known {
+			var runs event.Runs
+			for _, at := range health.Attempts(s.Of(sig.ID)) {
+				runs.Add(at)
+			}
+			lasts[sig] = runs.Lasting.Count > 0
+		}
+		return lasts[sig]
+	}
 }
 
 // stackHeaders returns the line that precedes each recognized stack trace, keyed by the trace's line, and assigns it

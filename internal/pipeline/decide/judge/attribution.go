@@ -51,9 +51,12 @@ func (a attribution) add(k similarityKey, c *finding.Judged) {
 // explains reports whether a diagnosis rule accounts for m, whose error is about the layer at the given depth. A rule
 // about a later layer cannot account for m, because that rule describes only the effect. For example, "the link is
 // down" does not account for a line about an expired certificate.
-func (a attribution) explains(m *event.Match, depth int) bool {
+func (a attribution) explains(sig *rules.Signature, m *event.Match, depth int) bool {
 	covers := func(c *finding.Judged) bool {
 		if m.Level == event.LevelFatal && c.IsBareLoop() { // it quotes the error, but does not explain it
+			return false
+		}
+		if c.IsNoiseBeside(sig) {
 			return false
 		}
 		layer := c.Rule.EffectiveLayer()

@@ -52,6 +52,19 @@ func (j *judge) judgeBugs(c *finding.Judged) {
 	}
 }
 
+// findBugsInStack records in the diagnosis rule c the known bugs whose frames are in the crash that it describes.
+// They are only possible: a bug that its frames prove is a finding of its own.
+func (j *judge) findBugsInStack(c *finding.Judged) {
+	for _, m := range c.Best.Evidence {
+		for _, x := range j.bugMatches()[m.Position()] {
+			isPossible := len(x.sig.Frames) > 0 && !j.RulesOutBug(x.sig, x.Match)
+			if isPossible && len(c.Bugs.Possible) < maxPossibleBugs && !slices.Contains(c.Bugs.Possible, x.sig) {
+				c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
+			}
+		}
+	}
+}
+
 // findBugs records in c the known bugs that log the same lines as its ordinary signature. An affected version alone
 // never proves a bug. The bug's lines must also be conclusive, or its text must be the innermost recognized error.
 func (j *judge) findBugs(c *finding.Judged) {

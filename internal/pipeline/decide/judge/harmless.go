@@ -37,7 +37,7 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 		}
 		switch {
 		case harmless && m.Level != event.LevelFatal: // the process exits, whatever the text means at other levels
-		case timed && !j.exitsInLoop(m):
+		case timed && !j.exitsInLoop(m) && !j.exitsForGood(m):
 			retried = append(retried, m)
 		default:
 			fatal = append(fatal, m)
@@ -49,6 +49,11 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 // exitsInLoop reports whether m is a fatal error in a crash loop. The restart that follows it is then no recovery.
 func (j *judge) exitsInLoop(m *event.Match) bool {
 	return m.Level == event.LevelFatal && j.History.PeriodsOf(m.Node).At(m.At).Loop() != nil
+}
+
+// exitsForGood reports whether m is a fatal error that ends a whole log, so that no process is left to retry.
+func (j *judge) exitsForGood(m *event.Match) bool {
+	return m.Level == event.LevelFatal && j.Excerpt == nil && !j.logOf(m.Node).End.After(m.LastAt)
 }
 
 // The effects of the lines that the start, stop and restart conditions refer to.

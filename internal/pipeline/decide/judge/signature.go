@@ -29,8 +29,9 @@ func (j *judge) judgeSignatures(all, found []*finding.Judged) []*finding.Judged 
 		if !c.IsConclusiveBug() {
 			depth := j.depthOfOwnError(c)
 			isRaft := j.Rules.LayerOf(c.Signature) == rules.RaftLayer && depth >= rules.RaftLayer.Depth()
-			lines = slices.DeleteFunc(slices.Clone(lines),
-				func(m *event.Match) bool { return known.explains(m, depth) || isRaft && j.History.IsRoutine(m) })
+			lines = slices.DeleteFunc(slices.Clone(lines), func(m *event.Match) bool {
+				return known.explains(c.Signature, m, depth) || isRaft && j.History.IsRoutine(m)
+			})
 		}
 		hasRule := slices.ContainsFunc(found, func(f *finding.Judged) bool { return f.ID == c.ID })
 		if hasRule {
