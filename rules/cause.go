@@ -224,7 +224,6 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		if !l.canRunCommandsIn(c.Check) {
 			c.Check = ""
 		}
-		c.Check = l.fillCheck(c.Check)
 		switch {
 		case c.Confirmed:
 			confirmed = append(confirmed, c)

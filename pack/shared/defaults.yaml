@@ -36,7 +36,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bhttps://(?P<controller>[\w.:-]+)/(?:edge/|oidc/|\.well-known/est/|authenticate\b)'
     - '\bctrl\[(?:https://)?(?P<controller>[\w.-]+:\d+)'
     - '\bhttps://(?P<provider>[\w.:/-]+)/\.well-known/openid-configuration'
-    - '(?:^|[\s"\[=(])(?P<database>(?P<datadir>/[\w./-]+)/(?:raft|ctrl-ha)\.db)\b'
+    - '(?:^|[\s"\[=(])(?P<database>(?P<datadir>(?P<dir>/[\w./-]+))/(?:raft|ctrl-ha)\.db)\b'
     - '(?:^|[\s"\[=(])(?P<datadir>/[\w./-]+)/snapshots\b'
     - '(?:^|[\s"])(?P<supervised>[\w@.-]*(?:ziti|zrok)[\w@.-]*)\.service\b' # systemd's own subject, so any command may use it
     - '\bclaim id \[(?P<externalId>[^\]]+)\]'
