@@ -30,6 +30,8 @@ def go_record(level, msg, file, func="run", line=120, **fields):
 def go_stack(frames, state="running", product="ziti"):
     out = [f"goroutine 71 [{state}]:"]
     for frame in frames:
+        if not frame[0].isalnum():  # the rule leaves the package open
+            frame = "common" + ("." if frame[0] == "(" else "") + frame
         head = re.match(r"[\w-]+", frame)[0]
         module = "sdk-golang/ziti" if frame.startswith("ziti.") else MODULES.get(head, f"{product}/{head}")
         name = "github.com/openziti/" + module + frame[len(head) :]
