@@ -233,6 +233,31 @@ signatures:
       no-match:
         - '{"error":"token audience [x] does not match expected audience [openziti]","level":"error","msg":"token verification failed","time":"2026-11-22T19:45:08.899Z"}'
 
+  - id: jwt-issuer-host
+    title: No server certificate matches the edge.api.address host
+    category: api
+    severity: error
+    versions: ">=1.2"
+    when:
+      - {msg: 'could not find a server certificate for the edge.api.address host ['}
+    meaning: >-
+      Enrollment tokens are signed with the certificate for `edge.api.address`, but no server certificate has that
+      host in its SANs. This controller cannot create enrollments.
+    causes:
+      - The address changed and the certificate was not reissued.
+      - The certificate was renewed without that SAN.
+    steps:
+      - repair: >-
+          If the host is wrong, set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
+      - repair: Otherwise, reissue the server certificate with the existing SANs plus that host.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, the other SANs and the SPIFFE ID, or peers and clients will reject the certificate.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'
+      no-match:
+        - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] in any server","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:00:39.842Z"}'
+
   - id: totp-auth-lock
     title: Controller could not lock an identity after failed passwords
     category: api

@@ -335,28 +335,25 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/webapis/fabric-management-api.go:62","func":"github.com/openziti/ziti/controller/webapis.NewFabricManagementApiFactory","level":"info","msg":"initializing fabric management api factory with 1 xmgmt instances","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: agent-start-failed
-    aliases: [router-agent-not-started, tunnel-agent-not-started]
+    aliases: [router-agent-not-started]
     title: CLI agent failed to start
     category: startup
     severity: info
     program: common
     texts:
       - unable to start CLI agent # ziti/run/run_controller.go, router/router.go
-      - failed to start CLI agent # ziti/tunnel/root.go, from 1.7.0
-      - failed to register agent log-level handlers # ziti/tunnel/root.go, from 2.1.0-pre1
     harmless-note: Only `ziti agent` commands are affected. The process otherwise runs normally.
-    capture: [error]
     meaning: >-
-      The process could not set up its local agent. Commands such as `ziti agent cluster list` or `ziti agent
-      set-log-level` will fail until it restarts.
+      The process could not open its local agent socket. Commands such as `ziti agent cluster list` will fail until it
+      restarts.
     causes:
       - cause: The socket's directory is not writable.
         confirmed-by: [permission denied, read-only file system]
       - cause: Another process uses the same fixed agent address.
         if: {text: [address already in use]}
     remedy: >-
-      Restart with a different `--cli-agent-addr`. Until then, list a cluster's members with `ziti ops cluster list`
-      (`ziti fabric raft list-members` before 1.4), which uses the REST API.
+      Restart with a different `--cli-agent-addr`. Until then, use `ziti ops cluster list` (`ziti fabric raft
+      list-members` before 1.4), which uses the REST API.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
 
   - id: agent-log-levels-not-registered

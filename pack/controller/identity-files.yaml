@@ -106,14 +106,12 @@ signatures:
       Until then, restart it after every certificate change.
 
   - id: enrollment-signer-missing
-    aliases: [jwt-issuer-host]
     title: No server certificate matches the controller's API hostname
     category: certificates
     severity: error
     when:
       - {error: could not find a configured server certificate that matches hostname}
       - {msg: could not find a configured server certificate that matches hostname}
-      - {msg: 'could not find a server certificate for the edge.api.address host ['} # from 1.2
     texts:
       - 'could not find a configured server certificate that matches hostname [%s]' # controller/env/appenv.go; also logged by clients
     meaning: >-
@@ -122,21 +120,15 @@ signatures:
     causes:
       - The `edge.api.address` setting changed, in which case enrollment worked before the last restart.
       - The server certificate was renewed without that SAN.
-    steps:
-      - repair: >-
-          If the host is wrong, set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
-          The controller does not start if they differ.
-      - repair: Otherwise, reissue the server certificate with the existing SANs plus that host.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, the other SANs and the SPIFFE ID, or peers and clients will reject the certificate.
+    remedy: >-
+      Add that host to the certificate's SANs with `zlog rules show recipe-controller-certificate`. If the address is
+      wrong, change both `edge.api.address` and the matching `web` bind point, or the controller will not start.
     references: ["https://github.com/openziti/ziti/issues/2468"]
     samples:
       match:
-        - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'
         - '{"error":"could not find a configured server certificate that matches hostname [ctrl.example.com] in root controller identity nor in xweb identities","file":"github.com/openziti/ziti/controller/model/enrollment_manager.go:120","func":"github.com/openziti/ziti/controller/model.(*EnrollmentManager).Create","level":"error","msg":"could not create enrollment","time":"2026-11-22T20:04:17.355Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/env/appenv.go:467","func":"github.com/openziti/ziti/v2/controller/env.(*AppEnv).GetServerCert","level":"error","msg":"could not find a configured server certificate that matches hostname [ctrl.example.com]","time":"2026-11-22T20:04:17.355Z"}'
       no-match:
-        - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] in any server","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:00:39.842Z"}'
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","file":"github.com/openziti/ziti/ziti/run/run_controller.go:76","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"unable to create fabric controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-file-unreadable

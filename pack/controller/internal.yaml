@@ -27,7 +27,7 @@ signatures:
     meaning: An internal check failed, so a posture update or a detail of an API response may be missing.
 
   - id: panic-in-a-controller-worker
-    aliases: [router-msg-panic, bg-panic]
+    aliases: [router-msg-panic]
     title: Controller recovered from a panic in a worker
     category: circuits
     severity: error
@@ -38,11 +38,10 @@ signatures:
       - 'panic in connect events handler: %s' # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre12
       - 'panic in dial worker: %s' # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - {text: panic during command processing, quote: command-panicked} # controller/handler_peer_ctrl/command.go
-      - panic during background command processing
     capture: [backtrace, routerId, component, error]
     meaning: >-
-      A bug aborted one task, such as a router message, a cluster command or a background update. The task is lost,
-      but the controller keeps running.
+      A bug aborted one task, such as a router message or cluster command. The task is lost, but the controller keeps
+      running.
     causes:
       - cause: This is an OpenZiti bug.
         check: read the panic value in the message or its `error` field.
@@ -56,11 +55,6 @@ signatures:
         warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first
           with `ziti agent controller snapshot-db`.
-    samples:
-      match:
-        - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'
-      no-match:
-        - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: forwarded-error-unreadable
     title: Controller could not decode an error from the leader

@@ -275,6 +275,27 @@ signatures:
       no-match:
         - '{"error":"error dialing peer tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","level":"error","msg":"failed to appendEntries to","time":"2026-11-22T19:32:15.525Z"}'
 
+  - id: peer-no-certificate
+    title: 'Leader skipped a controller record: peer has no certificate'
+    category: membership
+    severity: warning
+    versions: ">=1.2.1"
+    when: [{msg: '{quote:peer-without-certificate}', func: ControllerManager}]
+    harmless-note: This is expected for a member that is down or being added. Its record is written when it connects.
+    meaning: >-
+      The leader has not seen this member's certificate, so it cannot update the member's record yet. The certificate
+      itself is not missing or invalid.
+    causes:
+      - The member is disconnected, such as the previous leader just after a failover.
+      - A controller is being added, and the brief connection that fetches its ID caused one message.
+    remedy: Wait for the member to connect. If it never does, review the connection errors for that peer.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:237","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"error","msg":"peer ctrl1 has no certificate","time":"2026-11-22T20:00:49.022Z"}'
+      no-match:
+        - '{"error":"root TLS JWT signer has no certificates","file":"github.com/openziti/ziti/v2/controller/model/controller_manager.go:115","func":"github.com/openziti/ziti/v2/controller/model.(*ControllerManager).Read","level":"error","msg":"root TLS JWT signer has no certificates","time":"2026-11-22T20:00:49.022Z"}'
+        - '{"file":"github.com/openziti/ziti/v2/router/state/cert_origin.go:108","func":"github.com/openziti/ziti/v2/router/state.init","level":"warning","msg":"ctrl channel has no certificates","time":"2026-11-22T20:00:49.022Z"}'
+
 diagnoses:
   - id: certificate-wrong-ca
     title: Controller's certificate is signed by an untrusted CA

@@ -179,6 +179,32 @@ signatures:
       no-match:
         - '{"file":"github.com/openziti/ziti/ziti/enroll/enroll_edge_router.go:64","func":"github.com/openziti/ziti/ziti/enroll.(*enrollEdgeRouterAction).enrollEdgeRouter","level":"fatal","msg":"enrollment failure: (enrollment response did not contain a cert)","time":"2026-11-22T20:02:53.476Z"}'
 
+  - id: router-disabled
+    title: Disabled router tried to connect to the controller
+    category: routers
+    severity: error
+    when:
+      - {msg: {is: '{quote:dial-router-disabled}'}, func: 'ConnectHandler).HandleConnection'}
+      - {msg: 'router disabld, routerId'}
+    harmless-note: This is expected for as long as the router is intentionally disabled.
+    meaning: >-
+      The router is enrolled but marked as disabled, so the controller rejects it. All versions misspell the second
+      message as `disabld`.
+    causes:
+      - An administrator disabled the router.
+    steps:
+      - investigate: Find out who disabled the router and why.
+      - repair: If the router should be in service, enable it.
+        command: ziti fabric update router {.router} --disabled=false
+        warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
+        risky: true
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
+        - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (router disabld, routerId: SNF8BGSQV)","time":"2026-11-22T20:02:53.476Z"}'
+      no-match:
+        - '{"file":"github.com/openziti/ziti/controller/model/router_manager.go:340","func":"github.com/openziti/ziti/controller/model.(*RouterManager).UpdateCachedRouter","level":"warning","msg":"connected router disabled, disconnecting router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
+
   - id: router-cert-unverified
     title: Controller cannot verify a router's certificate
     category: routers

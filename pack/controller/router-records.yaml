@@ -306,7 +306,6 @@ signatures:
       match: ['{"error":"database not open","routerId":"ra","level":"error","msg":"failed to read router for cache update","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: controller-without-certificate
-    aliases: [peer-no-certificate]
     title: 'Peer controller left out of the controller list: no certificate'
     category: access
     severity: info
@@ -315,21 +314,17 @@ signatures:
     texts:
       - {text: peer %s has no certificate, quote: peer-without-certificate} # controller/model/controller_manager.go, from 1.2.1
       - could not create controller during peer(s) connection, no server certificate provided # controller/model/controller_manager.go, from 0.34.0, until 1.2.0
-    harmless-note: This is expected after a leader change, and for a member that is down or being added.
+    harmless-note: One occurrence is expected after a leader change.
     meaning: >-
-      The leader has not seen the peer's certificate, so it cannot update the record that it advertises to clients and
-      routers. The certificate itself is not missing or invalid. The record is written when the peer connects, or
-      after the next leader change.
+      The leader has no certificate for the peer, so it does not advertise that controller to clients and routers. The
+      peer announces itself again after the next leader change.
     causes:
       - cause: The connection was inbound from the peer.
         check: the message appears once, after a join or a leader change.
-      - The member is disconnected, such as the previous leader just after a failover.
-      - A controller is being added, and the brief connection that fetches its ID caused one message.
     steps:
       - check: Check that the peer appears in the controller list.
         command: ziti fabric list controllers
         versions: '>=1.4'
-      - check: If the peer never connects, review the connection errors for it.
       - repair: If clients still do not discover the peer, restart it.
         command: '@restart ziti-controller'
         run-on: the host of that controller
@@ -339,12 +334,6 @@ signatures:
         impact: stop
         member: '{.another}'
     see-also: The related bug openziti/ziti#2785 was fixed in 1.4.0, but 1.6.8 still logs this message.
-    samples:
-      match:
-        - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:237","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"error","msg":"peer ctrl1 has no certificate","time":"2026-11-22T20:00:49.022Z"}'
-      no-match:
-        - '{"error":"root TLS JWT signer has no certificates","file":"github.com/openziti/ziti/v2/controller/model/controller_manager.go:115","func":"github.com/openziti/ziti/v2/controller/model.(*ControllerManager).Read","level":"error","msg":"root TLS JWT signer has no certificates","time":"2026-11-22T20:00:49.022Z"}'
-        - '{"file":"github.com/openziti/ziti/v2/router/state/cert_origin.go:108","func":"github.com/openziti/ziti/v2/router/state.init","level":"warning","msg":"ctrl channel has no certificates","time":"2026-11-22T20:00:49.022Z"}'
 
   - id: router-send-after-close
     title: Controller dropped messages for a disconnected router

@@ -393,19 +393,18 @@ signatures:
         for: stopped
 
   - id: defect-foundation-207
-    aliases: [defect-foundation-207-2]
-    title: Controller or router panics on a malformed channel message
+    title: Controller panics on a malformed channel message
     category: defects
     severity: critical
-    program: common
+    program: controller
     frames:
       - channel2.unmarshalHeaders
     panic: slice bounds out of range
-    bug: {issue: openziti/foundation#207, product: OpenZiti, fixed: [0.19.4]}
+    bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
-      - repair: Restart the process if it has not restarted automatically.
-        run-on: "{.at|the affected host}"
+      - repair: Restart the controller if it has not restarted automatically.
+        run-on: "{.at|the controller's host}"
         for: stopped
       - investigate: Identify the peer from the connections logged before the panic.
 

@@ -38,20 +38,35 @@ signatures:
           the next `ziti-controller-cert-renewal` run.
 
   - id: defect-ziti-4196
-    aliases: [defect-ziti-4196-2]
     title: Controller ignores a router's links after a fast reconnect
     category: defects
     severity: error
     program: controller
     texts:
       - {text: 'ignoring links message processed from old router connection', level: info}
-      - {text: 'ignoring links message processed after router disconnected', level: info}
     capture: [routerId, linkId]
     harmless: [{times: 10, same: [routerId, linkId]}]
     bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel removed the new connection and its links, so the controller routes
-      nothing through a healthy router. One or two of these messages are normal after a disconnect or a reconnect.
+      nothing through a healthy router. One or two of these messages after a reconnect are normal.
+    steps:
+      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+        warning: restarting drops all connections through this router.
+
+  - id: defect-ziti-4196-2
+    title: Controller treats a reconnected router as disconnected
+    category: defects
+    severity: error
+    program: controller
+    texts:
+      - {text: 'ignoring links message processed after router disconnected', level: info}
+    capture: [routerId, linkId]
+    harmless: [{times: 10, same: [routerId, linkId]}]
+    bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
+    meaning: >-
+      Late cleanup of the old control channel also removed the new connection's entry. The message is normal during a
+      real disconnect.
     steps:
       - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
         warning: restarting drops all connections through this router.

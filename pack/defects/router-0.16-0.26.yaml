@@ -197,6 +197,21 @@ signatures:
         run-on: "{.at|the router's host}"
         for: stopped
 
+  - id: defect-edge-843-2
+    title: Router panics intercepting a UDP-only service
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - edge/tunnel/intercept/tproxy.(*tProxy).port
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/edge#843, fixed: [0.24.0]}
+    meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
+    steps:
+      - prevent: >-
+          Upgrade the router to 0.24.0 or later. Until then, add `tcp` to `protocols` in the service's intercept config.
+        warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
+
   - id: defect-fabric-282
     title: Router panics when stopped before reaching a controller
     category: defects
@@ -209,6 +224,18 @@ signatures:
     meaning: The panic occurs during shutdown, and no data is lost.
     steps:
       - investigate: Investigate why the router could not reach the controller.
+
+  - id: defect-edge-822-2
+    title: Router logs every intercepted UDP packet
+    category: defects
+    severity: info
+    program: router
+    texts:
+      - received %v bytes for conn %v -> %v
+    bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
+    meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
+    steps:
+      - repair: Ignore the messages, or set the log level to warning.
 
   - id: defect-foundation-266
     title: Router panics closing a listener that never opened
@@ -311,15 +338,44 @@ signatures:
     steps:
       - repair: Ignore the panic; no data is lost.
 
-  - id: defect-edge-509
-    aliases: [defect-edge-509-2]
-    title: Router crashes on concurrent map access tracking client connections
+  - id: defect-foundation-207-2
+    title: Router panics on a malformed channel message
     category: defects
     severity: critical
     program: router
     frames:
-      - edge/router/internal/fabric.(*StateManagerImpl)
-      - ConnectedApiSession # AddConnectedApiSession or RemoveConnectedApiSession
+      - channel2.unmarshalHeaders
+    panic: slice bounds out of range
+    bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
+    meaning: A peer sent a message with invalid headers.
+    steps:
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - investigate: Identify the peer from the connections logged before the panic.
+
+  - id: defect-edge-509
+    title: Router crashes on concurrent map access when a client connects
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - edge/router/internal/fabric.(*StateManagerImpl).AddConnectedApiSession
+    panic: concurrent map
+    bug: {issue: openziti/edge#509, fixed: [0.18.8]}
+    meaning: Several connections for one API session opened or closed at the same time.
+    steps:
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+
+  - id: defect-edge-509-2
+    title: Router crashes on concurrent map access when a client disconnects
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - edge/router/internal/fabric.(*StateManagerImpl).RemoveConnectedApiSession
     panic: concurrent map
     bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.

@@ -3,11 +3,10 @@ version: 1
 
 signatures:
   - id: defect-ziti-3867
-    aliases: [defect-ziti-3867-2]
-    title: Only one of two services with the same hostname is intercepted
+    title: Router intercepts only one of two services with the same hostname
     category: defects
     severity: error
-    program: tunnel
+    program: router
     texts:
       - hostname %s already assigned (%s)
     bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
@@ -61,11 +60,10 @@ signatures:
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3154
-    aliases: [defect-ziti-3154-2]
-    title: Tunneler or router in host mode logs spurious intercept errors
+    title: Router in host mode logs spurious intercept errors
     category: defects
     severity: info
-    program: tunnel
+    program: router
     texts:
       - can not intercept services in host mode
     bug: {issue: openziti/ziti#3154, fixed: [1.6.5], conclusive: false}
@@ -197,14 +195,28 @@ signatures:
           	github.com/openziti/sdk-golang@v1.7.0/xgress/link_send_buffer.go:400 +0x8a
 
   - id: defect-ziti-3961
-    aliases: [defect-ziti-3961-2]
     title: Router panics on a process posture check with no client data
     category: defects
     severity: critical
     program: router
     frames:
-      - router/posture.(*ProcessCheck)
-      - (*ProcessCheck).require # requireOne or requireAll
+      - router/posture.(*ProcessCheck).requireOne
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
+    meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
+    steps:
+      - repair: Restart the router if it has not restarted automatically.
+        run-on: "{.at|the router's host}"
+        for: stopped
+      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
+
+  - id: defect-ziti-3961-2
+    title: Router panics on a process posture check with no client data
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - router/posture.(*ProcessCheck).requireAll
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
@@ -298,7 +310,20 @@ signatures:
         warning: restarting drops all connections through this process.
 
   - id: defect-sdk-golang-754
-    aliases: [defect-sdk-golang-754-2]
+    title: Router on 32-bit ARM panics when forwarding data
+    category: defects
+    severity: critical
+    program: router
+    frames:
+      - router/xgress.(*Xgress).SendPayload
+      - router/forwarder.(*Forwarder).forwardPayload
+    panic: unaligned 64-bit atomic operation
+    bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
+    meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
+    steps:
+      - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
+
+  - id: defect-sdk-golang-754-2
     title: Router on 32-bit ARM panics when forwarding data
     category: defects
     severity: critical
@@ -306,7 +331,7 @@ signatures:
     frames:
       - xgress.(*Xgress).SendPayload
     panic: unaligned 64-bit atomic operation
-    bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
+    bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
       - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.

@@ -3,19 +3,17 @@ version: 1
 
 signatures:
   - id: defect-ziti-4116
-    aliases: [defect-ziti-4116-2, defect-ziti-4116-3]
     title: Router rejects sessions after a controller certificate renewal
     category: defects
     severity: error
-    program: common
+    program: router
     texts:
       - public key not found
-    bug: {issue: openziti/ziti#4116, product: OpenZiti, fixed: [], conclusive: false}
+    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. Routers and peers do
-      not learn its new signing key, so new sessions fail until it restarts. Hosting tunnelers and applications retry
-      without backoff, which can exhaust memory or disk. A few `public key not found` errors are normal just after a
-      controller joins.
+      not learn its new signing key, so new sessions fail until it restarts. A few `public key not found` errors are
+      normal just after a controller joins.
     steps:
       - repair: Restart the controllers one at a time.
         warning: >-

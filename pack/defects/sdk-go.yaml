@@ -4,7 +4,6 @@ version: 1
 
 signatures:
   - id: defect-sdk-golang-431
-    aliases: [defect-sdk-golang-431-2]
     title: Go SDK panics refreshing a missing API session
     category: defects
     severity: critical
@@ -15,9 +14,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#431, product: OpenZiti, fixed: [0.30.4]}
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
-      - repair: Restart the process if it has not restarted automatically.
-        run-on: "{.at|the affected host}"
-        for: stopped
+      - repair: Restart the application.
       - prevent: >-
           Rebuild the application with sdk-golang 0.20.116 or later. For a router or `ziti tunnel`, upgrade to
           OpenZiti 0.30.4 or later.
@@ -37,6 +34,41 @@ signatures:
       - prevent: >-
           Rebuild the application with sdk-golang 0.23.0 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           0.34.0 or later.
+
+  - id: defect-ziti-4116-3
+    title: SDK sessions are rejected after a controller certificate renewal
+    category: defects
+    severity: error
+    program: sdk
+    texts:
+      - public key not found
+    bug: {issue: openziti/ziti#4116, product: OpenZiti, fixed: [], conclusive: false}
+    meaning: >-
+      Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
+      Hosting applications retry without backoff until memory or disk runs out.
+    steps:
+      - repair: Restart the controllers one at a time.
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
+      - prevent: Schedule a rolling restart of the controllers after each certificate renewal.
+
+  - id: defect-sdk-golang-887-2
+    title: Go SDK stops trying to bind a service after a controller outage
+    category: defects
+    severity: error
+    program: sdk
+    texts:
+      - timed out trying to create session to bind service
+    bug: {issue: openziti/sdk-golang#887, product: OpenZiti, fixed: [2.0.0], since: '1.7.0'}
+    meaning: >-
+      In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
+      bind.
+    steps:
+      - repair: Restart the application once the controller is reachable.
+      - prevent: >-
+          Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
+          2.0.0 or later.
 
   - id: defect-sdk-golang-999
     title: Dial to a closed SDK listener hangs until it times out

@@ -2,6 +2,21 @@
 version: 1
 
 signatures:
+  - id: defect-sdk-golang-431-2
+    title: Tunneler panics refreshing a missing API session
+    category: defects
+    severity: critical
+    program: tunnel
+    frames:
+      - ziti.(*ContextImpl).runSessionRefresh
+    panic: invalid memory address or nil pointer dereference
+    bug: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
+    meaning: The refresh ran while authentication had failed or was being repeated.
+    steps:
+      - repair: Restart the tunneler if it has not restarted automatically.
+        run-on: "{.at|the tunneler's host}"
+        for: stopped
+
   - id: defect-sdk-golang-409
     title: Tunneler cannot parse a router's legacy ws:// URL
     category: defects
@@ -45,8 +60,7 @@ signatures:
       - prevent: Upgrade the controller to 0.25.5 or later.
 
   - id: defect-edge-843
-    aliases: [defect-edge-843-2]
-    title: Tunneler or router panics intercepting a UDP-only service
+    title: Tunneler panics intercepting a UDP-only service
     category: defects
     severity: critical
     program: tunnel
@@ -60,8 +74,7 @@ signatures:
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
   - id: defect-edge-822
-    aliases: [defect-edge-822-2]
-    title: Tunneler or router logs every intercepted UDP packet
+    title: Tunneler logs every intercepted UDP packet
     category: defects
     severity: info
     program: tunnel
@@ -70,7 +83,7 @@ signatures:
     bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
     meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
-      - repair: Ignore the messages, or set the log level to warning.
+      - repair: Ignore these messages.
 
   - id: defect-sdk-golang-155
     title: Tunneler panics after two failed dial attempts
@@ -148,24 +161,67 @@ signatures:
       - repair: Restart the tunneler before it runs out of memory.
         warning: restarting drops all connections through this tunneler.
 
-  - id: defect-sdk-golang-887
-    aliases: [defect-sdk-golang-887-2]
-    title: Go SDK stops trying to bind a service after a controller outage
+  - id: defect-ziti-4116-2
+    title: Tunneler sessions are rejected after a controller certificate renewal
     category: defects
     severity: error
-    program: sdk
+    program: tunnel
+    texts:
+      - public key not found
+    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
+    meaning: >-
+      Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
+      Hosting tunnelers retry without backoff.
+    steps:
+      - repair: Restart the controllers one at a time.
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
+      - prevent: Schedule a rolling restart of the controllers after each certificate renewal.
+
+  - id: defect-ziti-3867-2
+    title: Tunneler intercepts only one of two services with the same hostname
+    category: defects
+    severity: error
+    program: tunnel
+    texts:
+      - hostname %s already assigned (%s)
+    bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
+    meaning: >-
+      Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
+      message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
+    steps:
+      - prevent: Give each service a unique hostname.
+        warning: clients that use the old hostname lose access to the renamed service.
+
+  - id: defect-sdk-golang-887
+    title: Tunneler stops trying to bind a service after a controller outage
+    category: defects
+    severity: error
+    program: tunnel
     texts:
       - timed out trying to create session to bind service
-    bug: {issue: openziti/sdk-golang#887, product: OpenZiti, fixed: [2.0.0], since: '1.7.0'}
+    bug: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
-      In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
-      bind.
+      If the controller is unreachable for too long during the bind, the tunneler does not host that service until it
+      restarts.
     steps:
-      - repair: Restart the hosting application or tunneler once the controller is reachable.
-        warning: restarting drops all connections through it.
-      - prevent: >-
-          Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
-          2.0.0 or later.
+      - repair: Restart the tunneler once the controller is reachable.
+        warning: restarting drops all connections through this tunneler.
+
+  - id: defect-ziti-3154-2
+    title: ziti tunnel host logs spurious intercept errors
+    category: defects
+    severity: info
+    program: tunnel
+    texts:
+      - can not intercept services in host mode
+    bug: {issue: openziti/ziti#3154, fixed: [1.6.5], conclusive: false}
+    meaning: >-
+      The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
+      services with an intercept config.
+    steps:
+      - repair: Ignore this message.
 
   - id: defect-ziti-3648
     title: Tunneler logs a router ID as the circuit ID

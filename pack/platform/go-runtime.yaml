@@ -318,6 +318,30 @@ signatures:
           Search the OpenZiti issues for {crash.called|the first function below the panic} to find a workaround. If
           there is no match, report the stack trace.
 
+  - id: bg-panic
+    title: Controller panicked processing a data model change
+    category: process
+    severity: error
+    program: controller
+    operation: apply a data model change
+    when:
+      - {msg: panic during background command processing}
+      - {msg: '{quote:command-panicked}'}
+    capture: [error, backtrace]
+    meaning: >-
+      One change may have been lost: a background update, such as a device's version information, or a write forwarded
+      by another cluster member.
+    causes:
+      - This version has a bug, which produces the same stack trace each time.
+    steps:
+      - prevent: If the panic recurs, report it with the `error` field and any `backtrace`.
+    samples:
+      match:
+        - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'
+        - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","level":"error","msg":"panic during background command processing","time":"2026-11-22T19:34:21.834Z"}'
+      no-match:
+        - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
+
   - id: channel-accept-panic
     title: Listener recovered from a panic while accepting a connection
     category: process

@@ -232,6 +232,16 @@ signatures:
         run-on: the client
         warning: do not stop another process until you know what depends on it.
 
+  - id: sdk-code-not-supported
+    title: Edge router does not support posture data (ZITI_NOT_SUPPORTED)
+    category: clients
+    severity: info
+    symptom: true
+    program: sdk-c
+    texts:
+      - Operation is not supported # ziti-sdk-c/library/errors.c, from 1.18.1
+    meaning: The router is too old to accept posture data, so the client sends it to the controller instead (error -43).
+
   - id: sdk-code-wtf
     title: Client received an unmapped controller error (ZITI_WTF)
     category: clients

@@ -424,18 +424,14 @@ signatures:
     meaning: The SDK could not use the application's socket, usually because the application had already closed it.
 
   - id: router-without-posture-updates
-    aliases: [sdk-code-not-supported]
     title: Edge router does not support posture updates
     category: clients
     severity: info
     program: sdk-c
     texts:
       - edge router does not support posture updates # ziti-sdk-c/library/channel.c
-      - Operation is not supported # ziti-sdk-c/library/errors.c, from 1.18.1
     harmless-note: This is expected with routers older than 2.0, where the controller evaluates posture checks.
-    meaning: >-
-      The router is too old to accept posture data (ZITI_NOT_SUPPORTED, error -43), so the client sends it to the
-      controller instead.
+    meaning: The client sends its posture data to the controller instead.
 
   - id: client-layer-two-interface
     title: Tunneler cannot open the interface for layer 2 tunneling

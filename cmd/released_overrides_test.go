@@ -1,0 +1,56 @@
+package cmd
+
+import (
+	"slices"
+	"testing"
+
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/builtin"
+	"zlog/rules"
+	"zlog/rules/ruletest"
+)
+
+// loadLastMergingRelease loads a user's files on top of the last release that may have merged signatures.
+func loadLastMergingRelease(t *testing.T, user []rules.File) *rules.Set {
+	files := releasedPack(t, releasedDir+"7054b2b4/")
+	for i := range files {
+		files[i].Builtin = true
+	}
+	set, err := rules.Load(slices.Concat(files, user), builtin.Facts)
+	must(t, err)
+	return set
+}
+
+// An override replaces a whole key. If two IDs named one rule, narrowing or disabling either would lose the lines of
+// the other.
+func TestReleased_SignaturesStaySeparate(t *testing.T) {
+	t.Parallel()
+	current, owners := loadBuiltinRules(t), map[string]string{}
+	for _, sig := range loadLastMergingRelease(t, nil).Signatures {
+		for _, id := range current.CurrentIDs(sig.ID) {
+			if other := owners[id]; other != "" {
+				t.Errorf("an override of %s also changes %s; keep both signatures", sig.ID, other)
+			}
+			owners[id] = sig.ID
+		}
+	}
+}
+
+func TestReleased_CopyOfPackLosesNoLines(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	parse := ruletest.NewParseFunc(t.Context(), nil)
+	forEachRelease(t, func(t *testing.T, dir string) {
+		copied := releasedPack(t, dir)
+		released := loadLastMergingRelease(t, copied)
+		current, err := builtin.Load(builtinPack, copied)
+		must(t, err)
+		for _, line := range exampleLines(t, released) {
+			parse(line, func(e *event.Event) {
+				if was := reportingSignature(released, e); was != nil && len(current.Match(e)) == 0 {
+					t.Errorf("a line of %s is no longer recognized:\n%s", was.ID, line)
+				}
+			})
+		}
+	})
+}
