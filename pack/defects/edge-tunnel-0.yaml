@@ -81,7 +81,7 @@ signatures:
     frames:
       - process_bindings
     panic: 'Assertion failed: (ch == b->ch)'
-    bug: {issue: openziti/ziti-sdk-c#570, fixed: [0.22.13], since: '0.22.8'}
+    bug: {issue: openziti/ziti-sdk-c#570, fixed: [0.22.13], since: '0.22.8', conclusive: false}
     meaning: >-
       An assertion fails while the tunneler rebinds its services. Packaged builds do not log the assertion, but may
       crash or leave services without terminators.
@@ -97,7 +97,7 @@ signatures:
     frames:
       - process_tunnel_commands
     panic: Segmentation fault
-    bug: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9], conclusive: false}
     meaning: The running tunneler segfaults when `ziti-edge-tunnel set_log_level` has no argument.
     steps:
       - repair: 'Specify the level: `ziti-edge-tunnel set_log_level -l <level>`.'
@@ -303,7 +303,7 @@ signatures:
     frames:
       - process_tunnel_commands
     panic: Segmentation fault
-    bug: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25], conclusive: false}
     meaning: An add request with no name or token causes the same crash.
     steps:
       - prevent: Start the tunneler with `--identity-dir`.

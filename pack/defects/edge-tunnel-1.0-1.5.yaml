@@ -266,7 +266,7 @@ signatures:
     frames:
       - on_ziti_event
     panic: Segmentation fault
-    bug: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0], conclusive: false}
     meaning: An edge router connected before the identity's details had loaded.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.

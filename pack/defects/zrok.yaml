@@ -24,7 +24,7 @@ signatures:
       - go-m1cpu._Cfunc_initialize
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
-    bug: {issue: openziti/zrok#1229, fixed: [2.0.3]}
+    bug: {issue: openziti/zrok#1229, fixed: [2.0.3], conclusive: false}
     meaning: Every `zrok` command crashes at startup, before doing any work.
     steps:
       - prevent: Upgrade to zrok 2.0.3 or later.
