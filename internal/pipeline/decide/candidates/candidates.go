@@ -118,9 +118,10 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 	lasts := lastingSignatures(s)
 	// Ruling out a bug searches the line, so that is left until it can change the order.
 	outranks := func(a, b *rules.Signature, m *event.Match) bool {
-		// A signature that is never reported must not take the line of a crash, or a lasting error on a tie.
+		// A signature that is never reported must not take the line of a crash, or a lasting error.
 		if a.IsFinding() != b.IsFinding() && a.Bug == nil && b.Bug == nil {
-			if m.Level >= event.LevelFatal || a.Specificity() == b.Specificity() && lasts(a) && lasts(b) {
+			isUndecided := a.Specificity() == b.Specificity() || isCatchAll(a) || isCatchAll(b)
+			if m.Level >= event.LevelFatal || isUndecided && lasts(a) && lasts(b) {
 				return a.IsFinding()
 			}
 		}
@@ -133,6 +134,11 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 		}
 	}
 	return out
+}
+
+// isCatchAll reports whether sig is never reported, and takes the lines for which no other signature has a text.
+func isCatchAll(sig *rules.Signature) bool {
+	return !sig.IsFinding() && slices.ContainsFunc(sig.Texts, func(t rules.Text) bool { return t.Generic })
 }
 
 // lastingSignatures returns a function that reports whether the lines of a signature kept coming for minutes.
