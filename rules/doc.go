@@ -11,7 +11,7 @@
 //
 //   - What a rule file declares: rule.go, reason.go, retry.go, harmless.go, bug.go, network.go, version.go,
 //     test_case.go.
-//   - Loading: load.go, load_rule.go, yaml.go, yaml_file.go, quote.go, quote_condition.go, traits.go.
+//   - Loading: load.go, load_rule.go, same_as.go, yaml.go, yaml_file.go, quote.go, quote_condition.go, traits.go.
 //   - Validation: check.go, check_*.go, samples.go, validation_error.go, hint.go.
 //   - The compiled pack: compiled.go, codec.go.
 //   - Files and IDs of earlier versions: former_*.go, aliases.go, moved.go.
