@@ -267,9 +267,8 @@ signatures:
         - '{"error":"token signature is invalid: token is unverifiable: ''none'' signature type is not allowed","level":"error","msg":"error during JWT parsing during API request","time":"2026-11-22T19:45:08.837Z"}'
 
   - id: entity-exists
+    same-as: duplicate-index
     title: Entity with this ID already exists
-    category: model
-    severity: warning
     when:
       - {error: an entity of type , text: already exists with id}
     harmless-note: This is expected when a client tries to create an entity with an existing ID.
@@ -277,15 +276,6 @@ signatures:
     causes:
       - A client retried a successful create, in which case every member logs the error at the same Raft index.
       - The databases have diverged, in which case only this member logs the error at this Raft index.
-    steps:
-      - repair: Correct the request.
-      - check: In a cluster, check whether the other members logged the same error at this Raft index.
-        command: '@log ziti-controller | grep ''applying log resulted in error'''
-        run-on: each of the other members
-      - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
-        command: zlog rules show recipe-rejoin-node
-        warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
-        risky: true
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'

@@ -106,23 +106,13 @@ signatures:
       Until then, restart it after every certificate change.
 
   - id: enrollment-signer-missing
-    title: No server certificate matches the controller's API hostname
+    same-as: jwt-issuer-host
     category: certificates
-    severity: error
     when:
       - {error: could not find a configured server certificate that matches hostname}
       - {msg: could not find a configured server certificate that matches hostname}
     texts:
       - 'could not find a configured server certificate that matches hostname [%s]' # controller/env/appenv.go; also logged by clients
-    meaning: >-
-      Signing enrollment tokens requires a server certificate with the `edge.api.address` host in its SANs. Creating
-      enrollments and fetching network JWTs fail with an internal error.
-    causes:
-      - The `edge.api.address` setting changed, in which case enrollment worked before the last restart.
-      - The server certificate was renewed without that SAN.
-    remedy: >-
-      Add that host to the certificate's SANs with `zlog rules show recipe-controller-certificate`. If the address is
-      wrong, change both `edge.api.address` and the matching `web` bind point, or the controller will not start.
     references: ["https://github.com/openziti/ziti/issues/2468"]
     samples:
       match:

@@ -276,7 +276,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","level":"error","msg":"failed to appendEntries to","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-no-certificate
-    title: 'Leader skipped a controller record: peer has no certificate'
+    same-as: controller-without-certificate
     category: membership
     severity: warning
     versions: ">=1.2.1"
@@ -288,7 +288,6 @@ signatures:
     causes:
       - The member is disconnected, such as the previous leader just after a failover.
       - A controller is being added, and the brief connection that fetches its ID caused one message.
-    remedy: Wait for the member to connect. If it never does, review the connection errors for that peer.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:237","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"error","msg":"peer ctrl1 has no certificate","time":"2026-11-22T20:00:49.022Z"}'

@@ -118,9 +118,8 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
 
   - id: raft-persist-vote-failed
+    same-as: raft-commit-logs-failed
     title: Controller cannot persist its Raft vote
-    category: storage
-    severity: critical
     when:
       - {msg: failed to persist vote}
     meaning: >-
@@ -131,22 +130,6 @@ signatures:
         confirmed-by: [no space left on device]
       - cause: The disk is failing or mounted read-only.
         confirmed-by: [input/output error, read-only file system]
-    steps:
-      - repair: Free disk space or repair the volume.
-      - check: Check whether this member failed to restore a snapshot.
-        command: '@log ziti-controller | grep ''failed to restore snapshot'''
-        run-on: the controller's host
-      - repair: If no restore failed, restart the controller.
-        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
-      - check: If the errors continue on a healthy disk, check whether the log reports that `raft.db` is corrupt.
-        command: '@log-last ziti-controller 50'
-        run-on: the controller's host
-      - repair: If `raft.db` is corrupt, reset this controller and rejoin it.
-        command: zlog rules show recipe-rejoin-node
-        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
-        impact: reset
-        risky: true
-        last-resort: If `raft.db` is corrupt, continue with the full procedure.
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'

@@ -180,18 +180,16 @@ signatures:
         - '{"file":"github.com/openziti/ziti/ziti/enroll/enroll_edge_router.go:64","func":"github.com/openziti/ziti/ziti/enroll.(*enrollEdgeRouterAction).enrollEdgeRouter","level":"fatal","msg":"enrollment failure: (enrollment response did not contain a cert)","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-disabled
+    same-as: dial-router-disabled
     title: Disabled router tried to connect to the controller
     category: routers
     severity: error
     when:
       - {msg: {is: '{quote:dial-router-disabled}'}, func: 'ConnectHandler).HandleConnection'}
       - {msg: 'router disabld, routerId'}
-    harmless-note: This is expected for as long as the router is intentionally disabled.
     meaning: >-
       The router is enrolled but marked as disabled, so the controller rejects it. All versions misspell the second
       message as `disabld`.
-    causes:
-      - An administrator disabled the router.
     steps:
       - investigate: Find out who disabled the router and why.
       - repair: If the router should be in service, enable it.

@@ -81,13 +81,13 @@ signatures:
       - prevent: Stop the dialing client or start the missing instance to prevent another panic.
 
   - id: defect-fabric-463-2
+    same-as: defect-fabric-463
     title: One offline router makes all dials to a service fail
-    category: defects
     severity: error
     program: controller
     texts:
       - has no online terminators for instanceId
-    bug: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0', conclusive: false}
+    bug: {conclusive: false}
     meaning: >-
       The controller rejects every dial when one terminator's router is offline, even though other terminators are
       available. The error is legitimate if all of the service's routers are offline.
@@ -199,19 +199,14 @@ signatures:
         for: stopped
 
   - id: defect-fabric-301-2
+    same-as: defect-fabric-301
     title: Controller panics when session creation fails on a deleted router
-    category: defects
-    severity: critical
     program: controller
     frames:
       - fabric/controller/network.(*Network).CreateSession
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.19.0', conclusive: false}
+    bug: {since: 0.19.0}
     meaning: A router on the attempted path was deleted while the session was being created.
-    steps:
-      - repair: Restart the controller if it has not restarted automatically.
-        run-on: "{.at|the controller's host}"
-        for: stopped
 
   - id: defect-edge-837
     title: Authentication returns HTTP 500 when the new API session is missing
@@ -286,19 +281,14 @@ signatures:
       - repair: Wait for the client to resend its posture data.
 
   - id: defect-fabric-267
+    same-as: defect-fabric-267-2
     title: Controller panics on concurrent circuit creation and removal
-    category: defects
-    severity: critical
     program: controller
     frames:
       - fabric/controller/network.(*circuitController).add
     panic: 'interface conversion: interface {} is nil, not cmap.ConcurrentMap'
-    bug: {issue: openziti/fabric#267, fixed: [0.22.3], since: '0.22.0'}
+    bug: {since: 0.22.0}
     meaning: A race occurs when circuits for the same service are added and removed at the same time.
-    steps:
-      - repair: Restart the controller if it has not restarted automatically.
-        run-on: "{.at|the controller's host}"
-        for: stopped
 
   - id: defect-fabric-267-2
     title: Controller panics on concurrent session creation and removal

@@ -137,21 +137,11 @@ signatures:
         warning: stopping drops all connections through this router.
 
   - id: defect-ziti-3241-2
-    title: Controller panics when a router disconnects right after connecting
-    category: defects
-    severity: critical
+    same-as: defect-ziti-3241
     program: controller
     frames:
       - controller/sync_strats.(*InstantStrategy).RouterConnected
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
-    meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
-    steps:
-      - repair: Restart the controller if it has not restarted automatically.
-        run-on: "{.at|the controller's host}"
-        for: stopped
-      - prevent: Keep the flapping router stopped until you upgrade.
-        warning: stopping drops all connections through this router.
 
   - id: defect-ziti-3245
     title: Controller panics validating a revoked identity's token

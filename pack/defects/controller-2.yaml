@@ -20,22 +20,14 @@ signatures:
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4116-4
+    same-as: defect-ziti-4116
     title: HA authentication fails intermittently after a certificate renewal
-    category: defects
-    severity: error
     program: controller
     texts:
       - 'invalid kid: '
-    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. It now signs with a key
       that its peers do not know, so some new sessions fail.
-    steps:
-      - repair: Restart the controllers one at a time.
-        warning: restarting interrupts logins and new dials through each controller. Two at once can break quorum.
-      - prevent: >-
-          Schedule a rolling restart of the controllers after each certificate renewal. `systemctl list-timers` shows
-          the next `ziti-controller-cert-renewal` run.
 
   - id: defect-ziti-4196
     title: Controller ignores a router's links after a fast reconnect
@@ -55,21 +47,16 @@ signatures:
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4196-2
+    same-as: defect-ziti-4196
     title: Controller treats a reconnected router as disconnected
-    category: defects
-    severity: error
     program: controller
     texts:
       - {text: 'ignoring links message processed after router disconnected', level: info}
     capture: [routerId, linkId]
     harmless: [{times: 10, same: [routerId, linkId]}]
-    bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel also removed the new connection's entry. The message is normal during a
       real disconnect.
-    steps:
-      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
-        warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4141
     title: Controller deletes legacy service sessions at every startup
@@ -201,15 +188,13 @@ signatures:
           2026; check newer release notes for this issue.
 
   - id: defect-ziti-4442-2
+    same-as: defect-ziti-4442
     title: Controller's startup check panics during a snapshot restore
-    category: defects
-    severity: critical
     program: controller
     frames:
       - controller/server.(*Controller).checkEdgeInitialized
     texts:
       - could not check if a default admin exists
-    bug: {issue: openziti/ziti#4442, fixed: []}
     meaning: >-
       The default admin check reads the database after a snapshot restore has closed it. In that case, the restart is
       intended and no data is lost.

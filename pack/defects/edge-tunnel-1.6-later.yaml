@@ -378,13 +378,13 @@ signatures:
         for: stopped
 
   - id: defect-ziti-sdk-c-1025-2
+    same-as: defect-ziti-sdk-c-1025
     title: OIDC token refresh does not recover from a network outage
-    category: defects
     severity: error
     program: edge-tunnel
     texts:
       - OIDC token refresh failed (trying again)
-    bug: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0], conclusive: false}
+    bug: {conclusive: false}
     meaning: >-
       An outage can permanently break the connection that refreshes the token, so the identity loses access when its
       token expires.

@@ -198,15 +198,12 @@ signatures:
         for: stopped
 
   - id: defect-edge-843-2
+    same-as: defect-edge-843
     title: Router panics intercepting a UDP-only service
-    category: defects
-    severity: critical
     program: router
     frames:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/edge#843, fixed: [0.24.0]}
-    meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
       - prevent: >-
           Upgrade the router to 0.24.0 or later. Until then, add `tcp` to `protocols` in the service's intercept config.
@@ -251,19 +248,12 @@ signatures:
       - investigate: Find the error just before the panic, usually `address already in use`.
 
   - id: defect-fabric-264
-    title: Router panics on a dial before its control channel is up
-    category: defects
-    severity: critical
+    same-as: defect-fabric-264-2
     program: router
     frames:
       - fabric/router/xgress.GetCircuit
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/fabric#264, fixed: [0.22.1], since: '0.22.0'}
-    meaning: A client dialed a service before the router had connected to a controller.
-    steps:
-      - repair: Restart the router if it has not restarted automatically.
-        run-on: "{.at|the router's host}"
-        for: stopped
+    bug: {since: 0.22.0}
 
   - id: defect-fabric-264-2
     title: Router panics on a dial before its control channel is up
@@ -339,15 +329,12 @@ signatures:
       - repair: Ignore the panic; no data is lost.
 
   - id: defect-foundation-207-2
+    same-as: defect-foundation-207
     title: Router panics on a malformed channel message
-    category: defects
-    severity: critical
     program: router
     frames:
       - channel2.unmarshalHeaders
     panic: slice bounds out of range
-    bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
-    meaning: A peer sent a message with invalid headers.
     steps:
       - repair: Restart the router if it has not restarted automatically.
         run-on: "{.at|the router's host}"
@@ -370,19 +357,12 @@ signatures:
         for: stopped
 
   - id: defect-edge-509-2
+    same-as: defect-edge-509
     title: Router crashes on concurrent map access when a client disconnects
-    category: defects
-    severity: critical
     program: router
     frames:
       - edge/router/internal/fabric.(*StateManagerImpl).RemoveConnectedApiSession
     panic: concurrent map
-    bug: {issue: openziti/edge#509, fixed: [0.18.8]}
-    meaning: Several connections for one API session opened or closed at the same time.
-    steps:
-      - repair: Restart the router if it has not restarted automatically.
-        run-on: "{.at|the router's host}"
-        for: stopped
 
   - id: defect-edge-492
     title: Client's channel to the router hangs when a connection closes

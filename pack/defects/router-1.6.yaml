@@ -102,14 +102,13 @@ signatures:
       - repair: Restart the client.
 
   - id: defect-ziti-3072-2
+    same-as: defect-ziti-3072
     title: Router panics on a bind update from a reconnected client
-    category: defects
     severity: critical
     program: router
     frames:
       - router/xgress_edge.(*edgeClientConn).processUpdateBind
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: >-
       Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
     steps:
@@ -118,14 +117,13 @@ signatures:
         for: stopped
 
   - id: defect-ziti-3072-3
+    same-as: defect-ziti-3072
     title: Router panics on a health event from a reconnected client
-    category: defects
     severity: critical
     program: router
     frames:
       - router/xgress_edge.(*edgeClientConn).processHealthEvent
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
     steps:
       - repair: Restart the router if it has not restarted automatically.
@@ -150,21 +148,12 @@ signatures:
       - investigate: Look for a custom client among the identities with Bind permission.
 
   - id: defect-ziti-4296-2
-    title: Router panics on a malformed bind request
-    category: defects
-    severity: critical
+    same-as: defect-ziti-4296
     program: router
     frames:
       - router/xgress_edge.(*edgeClientConn).processBindV1
     panic: index out of range
-    bug: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.0]}
-    meaning: >-
-      An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
-      do this.
-    steps:
-      - repair: Restart the router.
-        warning: restarting drops all connections through this router.
-      - investigate: Look for a custom client among the identities with Bind permission.
+    bug: {fixed: [1.6.21, 2.0.0]}
 
   - id: defect-ziti-4184
     title: Router leaks memory on closed UDP circuits
@@ -211,20 +200,11 @@ signatures:
       - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-3961-2
-    title: Router panics on a process posture check with no client data
-    category: defects
-    severity: critical
+    same-as: defect-ziti-3961
     program: router
     frames:
       - router/posture.(*ProcessCheck).requireAll
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
-    meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
-    steps:
-      - repair: Restart the router if it has not restarted automatically.
-        run-on: "{.at|the router's host}"
-        for: stopped
-      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-ghsa-354c-gpg9-j988
     title: Router panics on an MFA posture check with no wake or unlock data
@@ -324,14 +304,9 @@ signatures:
       - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
 
   - id: defect-sdk-golang-754-2
-    title: Router on 32-bit ARM panics when forwarding data
-    category: defects
-    severity: critical
+    same-as: defect-sdk-golang-754
     program: router
     frames:
       - xgress.(*Xgress).SendPayload
     panic: unaligned 64-bit atomic operation
-    bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
-    meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
-    steps:
-      - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
+    bug: {since: 1.6.0}

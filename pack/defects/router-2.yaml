@@ -91,20 +91,13 @@ signatures:
       - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-4260-2
+    same-as: defect-ziti-4260
     title: Router panics on a domain posture check with no client data
-    category: defects
-    severity: critical
     program: router
     frames:
       - router/posture.(*DomainCheck).Evaluate
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no domain tried to dial or bind a service that requires the check.
-    steps:
-      - repair: Restart the router if it has not restarted automatically.
-        run-on: "{.at|the router's host}"
-        for: stopped
-      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-4318
     title: Router logs a stack trace for missing posture data
@@ -135,13 +128,11 @@ signatures:
       - prevent: Upgrade the controllers as well as the routers, because the fix needs both.
 
   - id: defect-ziti-4149-2
+    same-as: defect-ziti-4149
     title: Router service fails with 217/USER after a package upgrade
-    category: defects
-    severity: critical
     program: router
     texts:
       - 'ziti-router.service: Main process exited, code=exited, status=217/USER'
-    bug: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
     meaning: >-
       Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
       service cannot start, but its identity is intact.

@@ -36,31 +36,21 @@ signatures:
           0.34.0 or later.
 
   - id: defect-ziti-4116-3
+    same-as: defect-ziti-4116
     title: SDK sessions are rejected after a controller certificate renewal
-    category: defects
-    severity: error
     program: sdk
     texts:
       - public key not found
-    bug: {issue: openziti/ziti#4116, product: OpenZiti, fixed: [], conclusive: false}
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting applications retry without backoff until memory or disk runs out.
-    steps:
-      - repair: Restart the controllers one at a time.
-        warning: >-
-          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
-          and dials pause.
-      - prevent: Schedule a rolling restart of the controllers after each certificate renewal.
 
   - id: defect-sdk-golang-887-2
+    same-as: defect-sdk-golang-887
     title: Go SDK stops trying to bind a service after a controller outage
-    category: defects
-    severity: error
     program: sdk
     texts:
       - timed out trying to create session to bind service
-    bug: {issue: openziti/sdk-golang#887, product: OpenZiti, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
       In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
       bind.

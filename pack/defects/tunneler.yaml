@@ -3,15 +3,12 @@ version: 1
 
 signatures:
   - id: defect-sdk-golang-431-2
+    same-as: defect-sdk-golang-431
     title: Tunneler panics refreshing a missing API session
-    category: defects
-    severity: critical
     program: tunnel
     frames:
       - ziti.(*ContextImpl).runSessionRefresh
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
-    meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"
@@ -74,16 +71,11 @@ signatures:
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
   - id: defect-edge-822
+    same-as: defect-edge-822-2
     title: Tunneler logs every intercepted UDP packet
-    category: defects
-    severity: info
     program: tunnel
     texts:
       - received %v bytes for conn %v -> %v
-    bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
-    meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
-    steps:
-      - repair: Ignore these messages.
 
   - id: defect-sdk-golang-155
     title: Tunneler panics after two failed dial attempts
@@ -162,37 +154,21 @@ signatures:
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-4116-2
+    same-as: defect-ziti-4116
     title: Tunneler sessions are rejected after a controller certificate renewal
-    category: defects
-    severity: error
     program: tunnel
     texts:
       - public key not found
-    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting tunnelers retry without backoff.
-    steps:
-      - repair: Restart the controllers one at a time.
-        warning: >-
-          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
-          and dials pause.
-      - prevent: Schedule a rolling restart of the controllers after each certificate renewal.
 
   - id: defect-ziti-3867-2
+    same-as: defect-ziti-3867
     title: Tunneler intercepts only one of two services with the same hostname
-    category: defects
-    severity: error
     program: tunnel
     texts:
       - hostname %s already assigned (%s)
-    bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
-    meaning: >-
-      Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
-      message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
-    steps:
-      - prevent: Give each service a unique hostname.
-        warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-sdk-golang-887
     title: Tunneler stops trying to bind a service after a controller outage
@@ -210,18 +186,11 @@ signatures:
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-3154-2
+    same-as: defect-ziti-3154
     title: ziti tunnel host logs spurious intercept errors
-    category: defects
-    severity: info
     program: tunnel
     texts:
       - can not intercept services in host mode
-    bug: {issue: openziti/ziti#3154, fixed: [1.6.5], conclusive: false}
-    meaning: >-
-      The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
-      services with an intercept config.
-    steps:
-      - repair: Ignore this message.
 
   - id: defect-ziti-3648
     title: Tunneler logs a router ID as the circuit ID
@@ -238,13 +207,12 @@ signatures:
       - investigate: Read the circuit ID from the message with `zitiConn` in `src-local`.
 
   - id: defect-sdk-golang-777-2
+    same-as: defect-sdk-golang-777
     title: Tunneler does not re-authenticate after its OIDC token expires
-    category: defects
-    severity: error
     program: tunnel
     texts:
       - {text: 'unable to refresh apiSession, will retry', level: info}
-    bug: {issue: openziti/sdk-golang#777, fixed: [1.6.6], conclusive: false}
+    bug: {conclusive: false}
     meaning: >-
       After sleep or a long outage, the tunneler retries the refresh indefinitely instead of authenticating again. The
       message is normal while the controller is unreachable.
@@ -329,14 +297,9 @@ signatures:
       - prevent: Upgrade the `ziti` binary to 0.27.3 or later.
 
   - id: defect-ziti-972-2
+    same-as: defect-ziti-972
     title: ziti tunnel proxy panics at startup
-    category: defects
-    severity: critical
     program: tunnel
     frames:
       - ziti/tunnel.runProxy
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
-    meaning: The command looks up its flags in the wrong place, and crashes with any identity.
-    steps:
-      - prevent: Upgrade the `ziti` binary to 0.27.3 or later.

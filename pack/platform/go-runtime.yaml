@@ -272,25 +272,13 @@ signatures:
           	github.com/openziti/ziti/router/forwarder/scanner.go:61 +0x125
 
   - id: handler-panic
-    title: Controller's API handler panicked
-    category: process
-    severity: error
+    same-as: handler-panic-stack
     program: controller
     operation: call the controller's API
     when:
       - {msg: panic caught by server handler}
       - {msg: panic caught by timeout next}
     capture: {crash: {shared: crash}}
-    meaning: >-
-      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty response.
-      The controller recovered.
-    causes:
-      - cause: This type of request triggers a controller bug.
-        check: read the stack trace in the message.
-    steps:
-      - prevent: Save the stack trace, and check for a newer version.
-        run-on: the controller's host
-      - prevent: If no version fixes the panic, report it with the stack trace.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:170","func":"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func1.1","level":"error","msg":"panic caught by server handler: runtime error: index out of range\ngoroutine 77 [running]:","time":"2026-11-22T19:43:15.356Z"}'
@@ -319,9 +307,9 @@ signatures:
           there is no match, report the stack trace.
 
   - id: bg-panic
+    same-as: panic-in-a-controller-worker
     title: Controller panicked processing a data model change
     category: process
-    severity: error
     program: controller
     operation: apply a data model change
     when:
@@ -331,10 +319,6 @@ signatures:
     meaning: >-
       One change may have been lost: a background update, such as a device's version information, or a write forwarded
       by another cluster member.
-    causes:
-      - This version has a bug, which produces the same stack trace each time.
-    steps:
-      - prevent: If the panic recurs, report it with the `error` field and any `backtrace`.
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'

@@ -360,28 +360,10 @@ signatures:
         - '{"file":"github.com/openziti/ziti/router/state/manager.go:817","func":"github.com/openziti/ziti/router/state.(*ManagerImpl).StartHeartbeat.func1","level":"error","msg":"error during heartbeat runner","time":"2026-11-22T19:38:02.484Z"}'
 
   - id: router-side-cert-expired
+    same-as: router-certificate-expired
     title: Router's client certificate has expired
-    category: routers
-    severity: critical
     when:
       - {msg: error while running certchecker, error: client certificate has expired}
-    meaning: >-
-      Every controller will reject the router. It cannot renew automatically, because renewal requires a valid
-      certificate.
-    causes:
-      - The router was down or disconnected during the certificate's last week.
-      - Renewal kept failing, as earlier `could not extend enrollment` messages would show.
-      - cause: This host's clock is ahead of the controllers' clocks.
-        if: {state: clock-wrong}
-    steps:
-      - repair: If the host's clock is ahead of the real time, correct it instead of re-enrolling.
-        command: '@show-clock'
-        for: clock-wrong
-      - repair: Re-enroll the router.
-        command: zlog rules show recipe-enrol-router
-        warning: re-enrolling invalidates the router's current certificate.
-        for: [not clock-wrong, any]
-        risky: true
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'

@@ -257,9 +257,8 @@ signatures:
         - '{"file":"github.com/openziti/ziti/v2/controller/handler_edge_ctrl/connect_events.go:57","level":"fatal","msg":"failed to create connect events pool","routerId":"Xq3TbW9k","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-cannot-read-message
+    same-as: controller-cannot-read-message
     title: Router could not unmarshal a message
-    category: circuits
-    severity: info
     program: router
     operation: handle a request
     texts:
@@ -282,9 +281,6 @@ signatures:
     causes:
       - cause: The sender and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
-    steps:
-      - check: If the error recurs, compare versions and upgrade the older component.
-        command: ziti fabric list routers 'true limit none'
 
   - id: router-tunneler-data-unreadable
     title: Router tunneler could not parse a service config or app data

@@ -233,9 +233,8 @@ signatures:
         warning: do not stop another process until you know what depends on it.
 
   - id: sdk-code-not-supported
+    same-as: router-without-posture-updates
     title: Edge router does not support posture data (ZITI_NOT_SUPPORTED)
-    category: clients
-    severity: info
     symptom: true
     program: sdk-c
     texts:

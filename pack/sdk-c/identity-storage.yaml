@@ -153,32 +153,13 @@ signatures:
         warning: a wrong PIN in the URI can lock the token, because every start retries it.
 
   - id: client-address-of-no-service
+    same-as: client-address-without-service
     title: No service matches the dialed address
-    category: clients
-    severity: error
     program: sdk-c
     operation: dial a service
     texts:
       - no service for address[tcp:%s:%s] # ziti-sdk-c/library/ziti_src.c
       - no service found for HTTP CONNECT to %s # ziti-sdk-c/programs/ziti-prox-c/http_proxy.c
-    meaning: None of the identity's services has this hostname and port in its intercept.v1 config.
-    causes:
-      - cause: No Dial policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
-      - cause: The service's intercept.v1 config has a different hostname or port.
-    steps:
-      - check: 'Check that the identity has `Dial: Y` for the service.'
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
-        for: no-service-policy
-      - check: Check that the service's intercept config covers the dialed address.
-        command: ziti edge list service configs {.service} -j
-      - repair: >-
-          If the identity should have access, add what is missing: a Dial policy for it, or the address and port in the
-          service's intercept.v1 config.
-        warning: >-
-          a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
-          narrows it and revokes access for others. Create another policy instead.
-        risky: true
 
   - id: tunneler-diverter-missing
     title: 'Tunneler exited: diverter binary or interface not found'

@@ -54,9 +54,9 @@ signatures:
       service`.
 
   - id: go-address-without-service
+    same-as: client-address-without-service
     title: Dialed address is not intercepted by any service
     category: tunnel
-    severity: error
     program: sdk
     operation: dial a service
     texts:
@@ -71,24 +71,6 @@ signatures:
     meaning: >-
       None of the application's identities has a service whose intercept config matches {target|this protocol,
       hostname and port}.
-    causes:
-      - cause: No Dial policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
-      - cause: The service's intercept.v1 config is missing or has a different address, port or protocol.
-        check: run `ziti edge list service configs <service> -j`.
-    steps:
-      - check: 'Check that the identity has `Dial: Y` for the service.'
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
-        for: no-service-policy
-      - check: Check that the service's intercept config covers the dialed address.
-        command: ziti edge list service configs {.service} -j
-      - repair: >-
-          If the identity should have access, add what is missing: a Dial policy for it, or the address and port in the
-          service's intercept.v1 config.
-        warning: >-
-          a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
-          narrows it and revokes access for others. Create another policy instead.
-        risky: true
     see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).

@@ -295,18 +295,18 @@ signatures:
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
   - id: tunnel-agent-not-started
+    same-as: agent-start-failed
     title: Tunneler failed to start its CLI agent
     category: tunnel
-    severity: info
     program: tunnel
     operation: start a tunneler
     texts:
       - failed to start CLI agent # ziti/tunnel/root.go, from 1.7.0
       - failed to register agent log-level handlers # ziti/tunnel/root.go, from 2.1.0-pre1
     capture: [error]
-    meaning: >-
-      Traffic is unaffected, but `ziti agent` cannot reach the tunneler or change its log level. Usually the temporary
-      directory is not writable, or the `--cli-agent-addr` address is in use.
+    meaning: Traffic is unaffected, but `ziti agent` cannot reach the tunneler or change its log level.
+    remedy: If you need `ziti agent`, restart the tunneler with a different `--cli-agent-addr`.
+    references: []
 
   - id: tunnel-start-options-invalid
     title: 'Tunneler exited: invalid mode or proxy service list'
