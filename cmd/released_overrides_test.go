@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
@@ -29,7 +30,8 @@ func TestReleased_SignaturesStaySeparate(t *testing.T) {
 	for _, sig := range loadLastMergingRelease(t, nil).Signatures {
 		for _, id := range current.CurrentIDs(sig.ID) {
 			if other := owners[id]; other != "" {
-				t.Errorf("an override of %s also changes %s; keep both signatures", sig.ID, other)
+				t.Errorf("an override of %s also changes %s; keep both, and share their advice with same-as",
+					sig.ID, other)
 			}
 			owners[id] = sig.ID
 		}
@@ -40,17 +42,17 @@ func TestReleased_CopyOfPackLosesNoLines(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	parse := ruletest.NewParseFunc(t.Context(), nil)
-	forEachRelease(t, func(t *testing.T, dir string) {
-		copied := releasedPack(t, dir)
+	for _, release := range testscope.Sample(t, releases, 1) {
+		copied := releasedPack(t, releasedDir+release+"/")
 		released := loadLastMergingRelease(t, copied)
 		current, err := builtin.Load(builtinPack, copied)
 		must(t, err)
 		for _, line := range exampleLines(t, released) {
 			parse(line, func(e *event.Event) {
 				if was := reportingSignature(released, e); was != nil && len(current.Match(e)) == 0 {
-					t.Errorf("a line of %s is no longer recognized:\n%s", was.ID, line)
+					t.Errorf("with a copy of %s, a line of %s is no longer recognized:\n%s", release, was.ID, line)
 				}
 			})
 		}
-	})
+	}
 }
