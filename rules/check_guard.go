@@ -35,7 +35,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	}
 	c.Versions, c.Routine = append(c.Versions, more.Versions...), append(c.Routine, more.Routine...)
 	c.Risks, c.Rejections = append(c.Risks, more.Risks...), append(c.Rejections, more.Rejections...)
-	c.Wrappers = append(c.Wrappers, more.Wrappers...)
+	c.Wrappers, c.Errnos = append(c.Wrappers, more.Wrappers...), append(c.Errnos, more.Errnos...)
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
 }
 
