@@ -2,6 +2,7 @@ package redact
 
 import (
 	"net/netip"
+	"net/url"
 	"strings"
 )
 
@@ -59,7 +60,18 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if name, id, ok := strings.Cut(v, "/"); ok && couldBeNodeName(name) && couldBeNodeName(id) && depth <= maxDepth {
 		return r.appendPrivate(append(r.appendPrivate(dst, c, name, depth+1), '/'), c, id, depth+1)
 	}
+	r.learnHostOf(v)
 	return r.appendName(dst, c, v)
+}
+
+// learnHostOf learns the host of a URL that is replaced as a whole, because a finding may name that host alone.
+func (r *Redactor) learnHostOf(v string) {
+	if !strings.Contains(v, "://") {
+		return
+	}
+	if u, err := url.Parse(v); err == nil && u.Hostname() != "" && !r.isAllowedHost(u.Hostname()) {
+		r.addKnownValue(Host, u.Hostname())
+	}
 }
 
 // appendComposite appends the redacted form of v and returns true if v has parts: a bracketed address, a value printed

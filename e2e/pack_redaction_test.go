@@ -1,0 +1,37 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/base/testscope"
+	"zlog/rules"
+)
+
+// Steps take hosts from the lines, and a host without a domain looks like any other word.
+func TestReport_HostOfInnerErrorIsRedacted(t *testing.T) {
+	t.Parallel()
+	const host = "quillbox"
+	seen, stride := 0, testscope.Choose(50, 7)
+	for _, inner := range []string{
+		`Post "https://` + host + `:1280/edge/client/v1/authenticate": read: connection reset by peer`,
+		"dial tcp: lookup " + host + " on 127.0.0.53:53: no such host",
+	} {
+		forEachWrapper(t, inner, func(sig *rules.Signature, _, msg string) {
+			if seen++; seen%stride != 0 && !strings.Contains(msg, "no apiSession") {
+				return
+			}
+			_, out, errOut := runZlog(t, goLine("08:00:00", "error", msg), "report", "-o", "json")
+			if out == "" || strings.Contains(out, host) {
+				t.Errorf("%s: want a report without the host for %q; %s", sig.ID, msg, errOut)
+			}
+		})
+	}
+}
+
+func TestUnknownError_NamesItsErrno(t *testing.T) {
+	t.Parallel()
+	if got := builtInPack(t).ErrnoIn("cannot sweep the spool: err = -104"); !strings.Contains(got, "ECONNRESET") {
+		t.Errorf("got %q, want ECONNRESET", got)
+	}
+}
