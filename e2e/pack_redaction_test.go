@@ -11,7 +11,7 @@ import (
 // Steps take hosts from the lines, and a host without a domain looks like any other word.
 func TestReport_HostOfInnerErrorIsRedacted(t *testing.T) {
 	t.Parallel()
-	const host = "quillbox"
+	const host = "secretbox"
 	seen, stride := 0, testscope.Choose(50, 7)
 	for _, inner := range []string{
 		`Post "https://` + host + `:1280/edge/client/v1/authenticate": read: connection reset by peer`,

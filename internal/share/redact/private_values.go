@@ -2,7 +2,6 @@ package redact
 
 import (
 	"net/netip"
-	"net/url"
 	"strings"
 )
 
@@ -64,13 +63,15 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	return r.appendName(dst, c, v)
 }
 
-// learnHostOf learns the host of a URL that is replaced as a whole, because a finding may name that host alone.
+// learnHostOf learns the host of a URL that is replaced as a whole, because a finding may name that host alone. The
+// URL may no longer parse: in https://secrets:1280, the port has been taken for a secret.
 func (r *Redactor) learnHostOf(v string) {
-	if !strings.Contains(v, "://") {
-		return
+	_, host, _ := strings.Cut(v, "://")
+	if end := strings.IndexAny(host, ":/?"); end >= 0 {
+		host = host[:end]
 	}
-	if u, err := url.Parse(v); err == nil && u.Hostname() != "" && !r.isAllowedHost(u.Hostname()) {
-		r.addKnownValue(Host, u.Hostname())
+	if couldBeNodeName(host) && !r.isAllowedHost(host) {
+		r.addKnownValue(Host, host)
 	}
 }
 
