@@ -268,6 +268,7 @@ signatures:
 
   - id: entity-exists
     same-as: duplicate-index
+    severity: warning
     title: Entity with this ID already exists
     when:
       - {error: an entity of type , text: already exists with id}

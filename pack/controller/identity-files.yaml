@@ -107,6 +107,8 @@ signatures:
 
   - id: enrollment-signer-missing
     same-as: jwt-issuer-host
+    title: No server certificate matches the edge.api.address host
+    severity: error
     category: certificates
     when:
       - {error: could not find a configured server certificate that matches hostname}

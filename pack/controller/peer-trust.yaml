@@ -277,6 +277,7 @@ signatures:
 
   - id: peer-no-certificate
     same-as: controller-without-certificate
+    title: 'Peer controller left out of the controller list: no certificate'
     category: membership
     severity: warning
     versions: ">=1.2.1"

@@ -119,6 +119,7 @@ signatures:
 
   - id: raft-persist-vote-failed
     same-as: raft-commit-logs-failed
+    severity: critical
     title: Controller cannot persist its Raft vote
     when:
       - {msg: failed to persist vote}

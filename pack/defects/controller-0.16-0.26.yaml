@@ -200,6 +200,7 @@ signatures:
 
   - id: defect-fabric-301-2
     same-as: defect-fabric-301
+    severity: critical
     title: Controller panics when session creation fails on a deleted router
     program: controller
     frames:
@@ -282,6 +283,7 @@ signatures:
 
   - id: defect-fabric-267
     same-as: defect-fabric-267-2
+    severity: critical
     title: Controller panics on concurrent circuit creation and removal
     program: controller
     frames:

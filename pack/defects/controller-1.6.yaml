@@ -138,6 +138,8 @@ signatures:
 
   - id: defect-ziti-3241-2
     same-as: defect-ziti-3241
+    title: Controller panics when a router disconnects right after connecting
+    severity: critical
     program: controller
     frames:
       - controller/sync_strats.(*InstantStrategy).RouterConnected

@@ -21,6 +21,7 @@ signatures:
 
   - id: defect-ziti-4116-4
     same-as: defect-ziti-4116
+    severity: error
     title: HA authentication fails intermittently after a certificate renewal
     program: controller
     texts:
@@ -48,6 +49,7 @@ signatures:
 
   - id: defect-ziti-4196-2
     same-as: defect-ziti-4196
+    severity: error
     title: Controller treats a reconnected router as disconnected
     program: controller
     texts:
@@ -189,6 +191,7 @@ signatures:
 
   - id: defect-ziti-4442-2
     same-as: defect-ziti-4442
+    severity: critical
     title: Controller's startup check panics during a snapshot restore
     program: controller
     frames:

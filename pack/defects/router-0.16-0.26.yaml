@@ -199,6 +199,7 @@ signatures:
 
   - id: defect-edge-843-2
     same-as: defect-edge-843
+    severity: critical
     title: Router panics intercepting a UDP-only service
     program: router
     frames:
@@ -249,6 +250,8 @@ signatures:
 
   - id: defect-fabric-264
     same-as: defect-fabric-264-2
+    title: Router panics on a dial before its control channel is up
+    severity: critical
     program: router
     frames:
       - fabric/router/xgress.GetCircuit
@@ -330,6 +333,7 @@ signatures:
 
   - id: defect-foundation-207-2
     same-as: defect-foundation-207
+    severity: critical
     title: Router panics on a malformed channel message
     program: router
     frames:
@@ -358,6 +362,7 @@ signatures:
 
   - id: defect-edge-509-2
     same-as: defect-edge-509
+    severity: critical
     title: Router crashes on concurrent map access when a client disconnects
     program: router
     frames:

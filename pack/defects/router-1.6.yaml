@@ -149,6 +149,8 @@ signatures:
 
   - id: defect-ziti-4296-2
     same-as: defect-ziti-4296
+    title: Router panics on a malformed bind request
+    severity: critical
     program: router
     frames:
       - router/xgress_edge.(*edgeClientConn).processBindV1
@@ -201,6 +203,8 @@ signatures:
 
   - id: defect-ziti-3961-2
     same-as: defect-ziti-3961
+    title: Router panics on a process posture check with no client data
+    severity: critical
     program: router
     frames:
       - router/posture.(*ProcessCheck).requireAll
@@ -305,6 +309,8 @@ signatures:
 
   - id: defect-sdk-golang-754-2
     same-as: defect-sdk-golang-754
+    title: Router on 32-bit ARM panics when forwarding data
+    severity: critical
     program: router
     frames:
       - xgress.(*Xgress).SendPayload

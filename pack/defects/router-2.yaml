@@ -92,6 +92,7 @@ signatures:
 
   - id: defect-ziti-4260-2
     same-as: defect-ziti-4260
+    severity: critical
     title: Router panics on a domain posture check with no client data
     program: router
     frames:
@@ -129,6 +130,7 @@ signatures:
 
   - id: defect-ziti-4149-2
     same-as: defect-ziti-4149
+    severity: critical
     title: Router service fails with 217/USER after a package upgrade
     program: router
     texts:

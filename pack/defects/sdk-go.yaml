@@ -37,6 +37,7 @@ signatures:
 
   - id: defect-ziti-4116-3
     same-as: defect-ziti-4116
+    severity: error
     title: SDK sessions are rejected after a controller certificate renewal
     program: sdk
     texts:
@@ -47,6 +48,7 @@ signatures:
 
   - id: defect-sdk-golang-887-2
     same-as: defect-sdk-golang-887
+    severity: error
     title: Go SDK stops trying to bind a service after a controller outage
     program: sdk
     texts:

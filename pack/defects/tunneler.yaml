@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: defect-sdk-golang-431-2
     same-as: defect-sdk-golang-431
+    severity: critical
     title: Tunneler panics refreshing a missing API session
     program: tunnel
     frames:
@@ -72,6 +73,7 @@ signatures:
 
   - id: defect-edge-822
     same-as: defect-edge-822-2
+    severity: info
     title: Tunneler logs every intercepted UDP packet
     program: tunnel
     texts:
@@ -155,6 +157,7 @@ signatures:
 
   - id: defect-ziti-4116-2
     same-as: defect-ziti-4116
+    severity: error
     title: Tunneler sessions are rejected after a controller certificate renewal
     program: tunnel
     texts:
@@ -165,6 +168,7 @@ signatures:
 
   - id: defect-ziti-3867-2
     same-as: defect-ziti-3867
+    severity: error
     title: Tunneler intercepts only one of two services with the same hostname
     program: tunnel
     texts:
@@ -187,6 +191,7 @@ signatures:
 
   - id: defect-ziti-3154-2
     same-as: defect-ziti-3154
+    severity: info
     title: ziti tunnel host logs spurious intercept errors
     program: tunnel
     texts:
@@ -208,6 +213,7 @@ signatures:
 
   - id: defect-sdk-golang-777-2
     same-as: defect-sdk-golang-777
+    severity: error
     title: Tunneler does not re-authenticate after its OIDC token expires
     program: tunnel
     texts:
@@ -298,6 +304,7 @@ signatures:
 
   - id: defect-ziti-972-2
     same-as: defect-ziti-972
+    severity: critical
     title: ziti tunnel proxy panics at startup
     program: tunnel
     frames:

@@ -273,6 +273,8 @@ signatures:
 
   - id: handler-panic
     same-as: handler-panic-stack
+    title: Controller's API handler panicked
+    severity: error
     program: controller
     operation: call the controller's API
     when:
@@ -308,6 +310,7 @@ signatures:
 
   - id: bg-panic
     same-as: panic-in-a-controller-worker
+    severity: error
     title: Controller panicked processing a data model change
     category: process
     program: controller

@@ -361,6 +361,7 @@ signatures:
 
   - id: router-side-cert-expired
     same-as: router-certificate-expired
+    severity: critical
     title: Router's client certificate has expired
     when:
       - {msg: error while running certchecker, error: client certificate has expired}

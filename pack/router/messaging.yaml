@@ -258,6 +258,7 @@ signatures:
 
   - id: router-cannot-read-message
     same-as: controller-cannot-read-message
+    severity: info
     title: Router could not unmarshal a message
     program: router
     operation: handle a request

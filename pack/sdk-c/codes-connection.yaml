@@ -234,6 +234,7 @@ signatures:
 
   - id: sdk-code-not-supported
     same-as: router-without-posture-updates
+    severity: info
     title: Edge router does not support posture data (ZITI_NOT_SUPPORTED)
     symptom: true
     program: sdk-c

@@ -154,6 +154,7 @@ signatures:
 
   - id: client-address-of-no-service
     same-as: client-address-without-service
+    severity: error
     title: No service matches the dialed address
     program: sdk-c
     operation: dial a service

@@ -55,6 +55,7 @@ signatures:
 
   - id: go-address-without-service
     same-as: client-address-without-service
+    severity: error
     title: Dialed address is not intercepted by any service
     category: tunnel
     program: sdk

@@ -954,3 +954,5 @@ moved:
   - {from: leaderless-threshold, to: quorum-loss, was: symptom}
   - {from: member-down, to: quorum-loss, was: symptom, members: away}
   - {from: network-partition, to: quorum-loss, was: symptom, members: unreachable}
+  - {from: go-panic, to: defect-ziti-3992, texts: [onceCloseListener]}
+  - {from: zrok-service-refused, to: zrok-enable-refused, texts: [enableUnauthorized]}

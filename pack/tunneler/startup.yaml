@@ -296,6 +296,7 @@ signatures:
 
   - id: tunnel-agent-not-started
     same-as: agent-start-failed
+    severity: info
     title: Tunneler failed to start its CLI agent
     category: tunnel
     program: tunnel

@@ -8,6 +8,8 @@ import yaml
 from .common import as_list
 from .logs import programs
 
+INHERITED = {"title", "category", "severity", "finding", "harmless-note", "bug", "causes", "steps"}  # by same-as
+
 
 def load_pack(root):
     """Return the signatures and the diagnoses of a checkout, by ID."""
@@ -16,6 +18,10 @@ def load_pack(root):
         document = yaml.load(path.read_text(), getattr(yaml, "CSafeLoader", yaml.SafeLoader))
         for kind, rules in pack.items():
             rules.update({r["id"]: {**r, "path": str(path.relative_to(root))} for r in document.get(kind) or []})
+    for rule in pack["signatures"].values():
+        original = pack["signatures"].get(rule.get("same-as"), {})
+        for key in INHERITED & original.keys():
+            rule[key] = {**original[key], **rule.get(key, {})} if key == "bug" else rule.get(key, original[key])
     return pack
 
 
