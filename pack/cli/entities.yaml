@@ -68,8 +68,10 @@ signatures:
     causes:
       - cause: The shell stripped the quotes, as PowerShell and cmd do.
         check: the `Attempted to parse:` line shows what the CLI received.
+        if: {not-text: [no config json specified, specified both]}
       - cause: The JSON has a missing or extra comma or bracket.
         check: run `jq . <file>.json`.
+        if: {not-text: [no config json specified, specified both]}
     steps:
       - repair: Save the JSON to a file and validate it.
         command: jq . {.file|the JSON file without .json}.json
@@ -103,7 +105,9 @@ signatures:
         if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
       - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
         check: look at `schema` in `ziti edge list config-types -j 'name="<type>"'`.
-        if: {not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied]}
+        if:
+          not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied,
+            supplied UUID, authenticator method]
       - id: exceeds-maximum-accepted
         cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.

@@ -336,6 +336,9 @@ signatures:
         check: logging in again fixes it.
       - cause: The identity is not an administrator.
         check: the error recurs immediately after a new login.
+        if: {not-text: [refresh token]}
+      - cause: The access token expired, and the CLI could not refresh it.
+        if: {text: [cached access token has expired, failed to refresh the access token]}
     steps:
       - repair: Log in again.
         command: ziti edge login {.host}:{.port} -u {.username|the username}

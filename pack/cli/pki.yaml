@@ -29,6 +29,10 @@ signatures:
         cause: An enrolling device sent no certificate, an expired one, or one that does not chain to the CA.
         check: run `openssl x509 -in <cert>.pem -noout -issuer -dates`.
         if: {text: [certificate chain]}
+      - cause: The command needs either `--cert`, or both `--cacert` and `--cakey`.
+        if: {text: [some options were missing]}
+      - cause: The controller returned no verification token for this CA.
+        if: {text: [could not obtain verification token]}
     steps:
       - check: Check whether the CA already has the V (verified) flag.
         command: ziti edge list cas

@@ -137,9 +137,13 @@ signatures:
     causes:
       - cause: The file does not exist at that path, or this user cannot read it.
         confirmed-by: [is not found]
+        if: {not-text: [could not parse ztAPI]}
       - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
         check: an identity file starts with `{` in the output of `head -c 20 <file>`.
+        if: {not-text: [could not parse ztAPI]}
       - {id: not-found, if: {text: [is not found]}}
+      - cause: The controller URL in the file's `ztAPI` or `ztAPIs` is malformed.
+        if: {text: [could not parse ztAPI]}
     steps:
       - check: Check the path given to `--file` and the file's permissions.
         for: not-found

@@ -100,8 +100,9 @@ signatures:
       - 'Failure reading DBus message: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'Could not find interface index for: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
     capture: [method, interface]
-    meaning: Intercepted hostnames do not resolve on this host.
-    resolved-meaning: Intercepted hostnames did not resolve on this host.
+    meaning: The tunneler's DNS setup did not finish, so intercepted hostnames may not resolve on this host.
+    resolved-meaning: >-
+      The tunneler's DNS setup did not finish, so intercepted hostnames may not have resolved on this host.
     causes:
       - id: polkit-rule-missing
         cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
@@ -116,6 +117,9 @@ signatures:
         if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
       - id: refused
         if: {text: [interactive authentication required, access denied, Access to … not permitted]}
+      - cause: >-
+          The tunneler set its nameserver, but could not read systemd-resolved's domains to choose its routing domain.
+        if: {text: [systemd-resolved domain]}
     steps:
       - repair: Run the service as root by adding `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
@@ -467,8 +471,9 @@ signatures:
       - {start: 1m}
     retried: {}
     meaning: >-
-      Intercepted traffic may bypass the tunneler, or a controller or router inside an intercepted range may be
-      unreachable. If `cmd{…}` shows `resolvectl`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.
+      A route may be missing or left behind. Without a route, intercepted traffic may bypass the tunneler, or a
+      controller or router inside an intercepted range may be unreachable. If `cmd{…}` shows `resolvectl`,
+      `systemd-resolve` or `busctl`, the failure concerns DNS instead.
     causes:
       - cause: The host was offline.
       - id: route-spec
@@ -481,6 +486,7 @@ signatures:
         check: >-
           `RTNETLINK answers: File exists` comes just before. A trailing `File exists` in this message is stale and
           proves nothing.
+        if: {not-text: [failed to delete route, route cleanup, route spec]}
       - cause: The `ip` command failed for another reason.
         check: read its output just before this message, such as `Invalid prefix for given prefix length`.
     steps:
@@ -563,7 +569,7 @@ signatures:
       Check this first if intercepted names do not resolve.
 
   - id: tunneler-network-device-failed
-    title: Tunneler's network device failed
+    title: Tunneler's network device, netlink socket or event loop failed
     category: clients
     severity: error
     program: edge-tunnel
@@ -573,7 +579,14 @@ signatures:
       - 'failed waiting for wintun read event(%s) from(%s) %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows
       - 'failed to open netlink socket: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
       - 'failed to run event loop%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    meaning: The tunneler lost access to its network device or event loop, so interception or its DNS setup has stopped.
+    meaning: The tunneler cannot receive some or all of its network events until it restarts.
+    causes:
+      - cause: The tunneler stopped reading packets from the Wintun adapter, so interception has stopped.
+        if: {text: [ReadWaitEvent, wintun read event]}
+      - cause: The tunneler cannot watch for link changes, so it does not reapply its DNS settings after one.
+        if: {text: [netlink socket]}
+      - cause: The event loop stopped unexpectedly, and the tunneler exited.
+        if: {text: [failed to run event loop]}
     steps:
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'

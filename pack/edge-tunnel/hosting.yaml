@@ -49,7 +49,7 @@ signatures:
       has stopped for all clients.
 
   - id: host-session-refused
-    title: Hosting application cannot get a Bind session
+    title: Hosting application cannot get a Bind session or service details
     category: clients
     severity: error
     symptom: true
@@ -64,8 +64,8 @@ signatures:
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
     retried: {subject: [service], success: [client-reached-controller]}
-    meaning: A request for the service's Bind session, details or edge routers failed, so the service cannot be bound.
-    resolved-meaning: The controller issued no session, so the service could not be bound.
+    meaning: A request for the service's Bind session, details or edge routers failed, so the service may not be bound.
+    resolved-meaning: A request for the service's Bind session, details or edge routers failed.
     causes:
       - cause: Bind access was revoked, or the API session ended.
         check: run `ziti edge policy-advisor services <service> -q`.

@@ -292,7 +292,7 @@ signatures:
     texts:
       - 'ERROR: failed to enroll %s in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture:
-      file: [file, {field: msg, regex: 'failed to enroll (\S+) in '}]
+      file: {field: msg, regex: 'failed to enroll (\S+) in '}
       folder: {field: msg, regex: failed to enroll \S+ in (/\S+)}
     meaning: The startup script aborts because it cannot enroll {file|a `.jwt` file}, so none of the identities load.
     resolved-meaning: >-
@@ -406,7 +406,9 @@ signatures:
       - output file option(-i|--identity) is required # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - DNS dnsmasq option should be `--dns=dnsmasq:<hosts-dir> # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
       - DNS setting '%s' is not supported # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
-    meaning: '`ziti-edge-tunnel` exited after rejecting its arguments.'
+    meaning: >-
+      `ziti-edge-tunnel` rejected an argument. It exits, except that it may keep running without a DNS IP pool if a
+      number in the IP range is too large.
     causes:
       - {id: invalid-ip-range, if: {text: [Invalid IP range]}}
     steps:

@@ -268,7 +268,7 @@ signatures:
         run-on: the host
 
   - id: service-with-two-start-commands
-    title: systemd unit has more than one ExecStart
+    title: systemd unit has a second ExecStart or another invalid setting
     category: deployment
     severity: critical
     program: deployment
@@ -281,7 +281,7 @@ signatures:
     causes:
       - cause: The override does not clear the original command with an empty `ExecStart=`.
         check: run `systemctl cat <unit>`.
-      - cause: Another setting is invalid.
+      - cause: systemd rejected a setting, which its preceding message names.
         check: run `systemd-analyze verify <unit>`.
         if: {text: [bad unit file setting]}
     steps:

@@ -288,10 +288,16 @@ signatures:
     capture: [ctx, attempt]
     harmless-note: Occasional failures are expected after sleep.
     retried: {limit: 10m}
-    meaning: The client retries with backoff, and re-authenticates if the session expires first.
+    meaning: >-
+      A request failed, stalled or could not start. The client retries failed requests with backoff, and
+      re-authenticates if the session expires first.
     causes:
       - cause: The controller or identity provider is unreachable, which shows as a negative error code.
       - cause: The refresh token expired or was revoked, which shows as HTTP 400 or 401.
+      - cause: The client has no refresh token, so it restarted authentication.
+        if: {text: [refresh token is missing]}
+      - cause: The client had not set up authentication, so it had no session to refresh.
+        if: {text: [auth_method was never set up]}
     steps:
       - check: Check that the controller is reachable, and the identity provider if one is used.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
@@ -464,7 +470,7 @@ signatures:
       - ziti_jwt_signer.provider_url[%s] is invalid # ziti-sdk-c/library/oidc.c
       - 'invalid OIDC config `%s` is missing' # ziti-sdk-c/library/external_auth.c
     capture: [ctx, signer]
-    meaning: The client cannot start a login with the identity provider that the controller advertises.
+    meaning: The client may be unable to log in with the identity provider that the controller advertises.
     causes:
       - cause: The OIDC discovery document could not be loaded from the signer's `externalAuthUrl`.
         confirmed-by: [OIDC provider configuration failed, unexpected response code]

@@ -247,10 +247,10 @@ signatures:
       - cause: The application was configured with a mismatched pair.
     steps:
       - check: Compare the public key hashes, which must be identical.
-        command: openssl x509 -noout -pubkey -in {.cert|the certificate} | sha256sum; openssl pkey -pubout -in {.key} | sha256sum
+        command: openssl x509 -noout -pubkey -in {.cert|the certificate file} | sha256sum; openssl pkey -pubout -in {.key|the key file} | sha256sum
         run-on: the client
       - repair: Enroll again with the matching key and a new file name for `-i`.
-        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem'
+        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file} -c {.cert|the certificate file}'
         run-on: the client
 
   - id: sdk-code-cert-in-use

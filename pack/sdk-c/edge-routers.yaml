@@ -164,6 +164,8 @@ signatures:
       - cause: The router rejected the API session.
         check: read the router's log at that time.
       - cause: A load balancer or firewall allows the TLS handshake but blocks the traffic that follows.
+      - cause: The client closed the connection because the reply to its hello had the wrong message type.
+        if: {text: [unexpected Hello response]}
     steps:
       - repair: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
         for: just-began

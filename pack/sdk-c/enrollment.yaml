@@ -48,7 +48,9 @@ signatures:
       - failed to fetch CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - 'enrollment failed: CONTROLLER_UNAVAILABLE(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [reason]
-    meaning: The client could not download the CA bundle, so enrollment did not start and the token was not used.
+    meaning: >-
+      An enrollment request got no usable response from the controller. If it was the request for the CA bundle, the
+      token was not used.
     causes:
       - cause: The controller's hostname does not resolve on this host.
         check: a preceding line has `unknown node or service`.
@@ -212,11 +214,13 @@ signatures:
       - 'removing failed identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
       - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-    meaning: The device did not receive an identity.
+    meaning: The client did not obtain a usable identity.
     causes:
       - cause: The controller rejected the request or the identity provider's token, or did not respond.
       - cause: The token, key or URL is invalid.
         check: read the preceding lines.
+      - cause: The controller issued a certificate, which the client could not load.
+        if: {text: [failed to load enrolled certificate]}
     steps:
       - repair: Fix the error in this message or the preceding lines, then retry.
       - repair: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.

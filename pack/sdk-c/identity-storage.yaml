@@ -337,7 +337,7 @@ signatures:
         for: authentication-failed
 
   - id: client-login-window-trouble
-    title: Client did not receive the OIDC callback
+    title: Client's OIDC callback connection failed
     category: clients
     severity: error
     program: sdk-c

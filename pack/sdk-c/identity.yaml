@@ -237,10 +237,17 @@ signatures:
     capture: [ctx]
     retried: {limit: 10m, once: true}
     meaning: >-
-      An identity without its own certificate needs a short-lived one to connect to edge routers. The client is
-      authenticated but cannot reach any service.
+      An identity without its own certificate needs a short-lived one to connect to edge routers. The client cannot
+      connect to them unless an earlier one is still valid.
     causes:
       - cause: The controller rejected the request or did not respond.
+        if: {not-text: [failed to generate, failed to set, failed to parse, not requesting]}
+      - cause: The client was not fully authenticated, so it sent no request.
+        if: {text: [not requesting session cert]}
+      - cause: The client could not generate a key or CSR, so it sent no request.
+        if: {text: [failed to generate]}
+      - cause: The controller issued a certificate, which the client could not load.
+        if: {text: [failed to set session cert, failed to parse supplied]}
     steps:
       - repair: If the message shows that the controller did not respond, restore the client's connection to it.
       - repair: Turn the identity off and on to request a new certificate.
@@ -360,9 +367,16 @@ signatures:
     harmless-note: '`already exists` is expected when an identity is re-enrolled; the client reuses its key.'
     harmless:
       - {when: {msg: '] already exists'}}
-    meaning: The client could not generate a key, or a CSR for it, so enrollment stopped.
+    meaning: The client could not obtain a key, or generate a CSR for it, so enrollment stopped.
     causes:
       - cause: The keychain, TPM or PKCS#11 token is locked or unavailable, or does not support the key type.
+        if: {not-text: [enroll_key_cb, already exists, not supported by TLS driver]}
+      - cause: The application's `enroll_key_cb` callback returned no usable key.
+        if: {text: [enroll_key_cb]}
+      - cause: A key with that name already exists.
+        if: {text: [already exists]}
+      - cause: This build's TLS library cannot generate PKCS#11 keys.
+        if: {text: [not supported by TLS driver]}
     steps:
       - repair: Unlock the keychain or token for the user that runs the client, and enroll again.
         run-on: the client

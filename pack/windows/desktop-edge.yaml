@@ -72,7 +72,7 @@ signatures:
     see-also: If a limit is set, `forcefully stopping` follows.
 
   - id: windows-name-rules-not-set
-    title: Tunneler could not update Windows NRPT DNS rules
+    title: Tunneler could not update Windows NRPT rules or DNS settings
     category: clients
     severity: warning
     program: edge-tunnel
@@ -94,8 +94,8 @@ signatures:
       - {times: 3, in: 1h}
       - {start: 1m}
     meaning: >-
-      NRPT rules send service hostnames to the tunneler's resolver. Those names may fail to resolve, or keep resolving
-      after the tunneler stops.
+      A PowerShell command failed. The tunneler uses PowerShell to direct service hostnames to its resolver, so those
+      names may fail to resolve, or keep resolving after the tunneler stops.
     causes:
       - cause: PowerShell is not on the service's PATH, or application control or antivirus software blocked it.
     steps:
