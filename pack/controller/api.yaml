@@ -146,8 +146,8 @@ signatures:
       - {oidc_error.parent: request not found, level: [warning, error, fatal, panic]}
     retried: {limit: 10m}
     meaning: >-
-      OIDC flow state is held in one controller's memory. The client's next request reached a different controller, or
-      the original one restarted.
+      This controller has no record of the login that the client tried to continue. OIDC flow state is held in one
+      controller's memory and expires after ten minutes.
     causes:
       - A load balancer has no session affinity, causing random failures whenever it has several controllers behind it.
       - The controller restarted during authentication, causing a single failure just after startup.

@@ -277,7 +277,7 @@ signatures:
       - repair: If it is online, point devices directly at the controller instead of the API proxy.
 
   - id: login-cert-owner-missing
-    title: Certificate authenticator has no valid identity
+    title: Certificate authenticator is invalid or has no identity
     category: access
     severity: error
     program: controller
@@ -287,11 +287,14 @@ signatures:
       - failed to convert authenticator to cert auth # controller/model/authenticator_mod_cert.go, from 1.6.2
     capture: [fingerprint, authenticatorId, identityId]
     meaning: >-
-      The authenticator exists, but its identity cannot be read or the record has the wrong type. The database is
-      inconsistent.
+      The certificate matches an authenticator, but the controller cannot use that record, so authentication fails.
     causes:
       - cause: The identity was deleted and left an orphaned authenticator.
         check: '`ziti edge list authenticators ''certFingerprint="FINGERPRINT"''` fails.'
+        if: {not-text: [failed to convert authenticator]}
+      - id: wrong-type
+        cause: The identity exists, but its authenticator is not stored as a certificate authenticator.
+        if: {text: [failed to convert authenticator]}
     steps:
       - check: Look up the authenticator. The request fails if its identity no longer exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"' -j
@@ -301,6 +304,7 @@ signatures:
           If the identity no longer exists, recreate it with its attributes and enroll the device. It gets a new ID,
           so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
+        for: not wrong-type
 
   - id: own-cas-not-refreshed
     title: Controller failed to refresh its third-party CAs

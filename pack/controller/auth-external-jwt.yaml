@@ -197,8 +197,8 @@ signatures:
     harmless-note: This is expected for users who have a provider account but no access to the network.
     retried: {limit: 10m, subject: [externalId]}
     meaning: >-
-      The credentials are valid, but no identity matches {externalId|them}. Authentication never creates an identity.
-    resolved-meaning: The credentials were valid, but no identity matched {externalId|them}.
+      The controller found no identity for {externalId|the credentials}. Authentication never creates an identity.
+    resolved-meaning: The controller found no identity for {externalId|the credentials}.
     causes:
       - cause: The user's identity has not been created.
         check: run `ziti edge list identities 'externalId="<external-id>"'`.
@@ -571,13 +571,16 @@ signatures:
       - could not add signer, issuer is nil # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
       - 'error loading external jwt signerByIssuer: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [extJwtId, name, id, jwksEndpoint]
-    meaning: Authentication through this signer fails until the controller reloads it.
+    meaning: >-
+      The controller could not update its cache of signers. Unless the signer was being deleted, authentication
+      through it may fail until the controller reloads it.
     causes:
       - cause: An older version created the signer without an issuer.
         check: run `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [issuer is nil]
       - cause: The database was unreadable.
         check: read the `error` field.
+        if: {not-text: [issuer is nil]}
     steps:
       - check: Check that the signer has an issuer. If it was just deleted, no action is needed.
         command: ziti edge list ext-jwt-signers -j

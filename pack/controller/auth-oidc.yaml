@@ -83,13 +83,14 @@ signatures:
     capture: [id, name]
     retried: {}
     meaning: >-
-      This controller has no certificate for the peer, so it rejects that peer's API sessions. Clients that switch
-      controllers must re-authenticate or will fail.
+      This controller could not load a peer's current certificate, so it may reject that peer's API sessions. Clients
+      that switch controllers must then re-authenticate or will fail.
     causes:
       - cause: The peer's controller record has been incomplete since it joined.
         check: the leader logs `peer … has no certificate`.
       - cause: The database was unreadable.
         check: read the `error` field.
+        if: {not-text: [no certificates found]}
       - {id: no-certificates-found, if: {text: [no certificates found]}}
     steps:
       - check: Check that the cluster has a leader and that all members are connected.

@@ -293,6 +293,7 @@ signatures:
         check: only this `username` is affected.
       - cause: The database was unreadable.
         check: other users also fail. Read the `error` field.
+        if: {not-text: [could not decode salt]}
     steps:
       - check: Check whether other users also fail. If so, investigate the database errors first.
       - repair: If only this user is affected, reset the password and update any client that stores it.

@@ -274,8 +274,12 @@ signatures:
       - cause: Dial access was just removed, and the router has not received the update.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
         confirmed-by: [does not have dial access]
+        if: {not-text: [api session token, does not match api session identity]}
       - cause: The client's API session token expired or was revoked.
         check: read the `error` field.
+        if: {not-text: [does not have dial access, no api session token, does not match api session identity]}
+      - cause: The router sent no API session token, or one that belongs to another identity.
+        if: {text: [no api session token, does not match api session identity]}
     steps:
       - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q

@@ -117,7 +117,9 @@ signatures:
     capture: [error, routerId, operation, token]
     harmless-note: This is expected during a router or controller restart, until the router reconnects.
     retried: {subject: [error]}
-    meaning: Every terminator for the service is on a router that is not connected to this controller, so dials fail.
+    meaning: >-
+      Dials fail because every terminator for the service is on a router that is not connected to this controller, or
+      to which the error reports no route.
     causes:
       - cause: The terminating router is down or has lost its control channel.
         check: >-

@@ -204,7 +204,7 @@ signatures:
     capture: [token, routerId, serviceId, service, sendError, error]
     harmless-note: A single failure next to a `disconnected` message is expected.
     retried: {subject: [routerId]}
-    meaning: The control channel closed before the result of a dial or bind could be delivered, so it times out.
+    meaning: The result of a dial or bind could not be sent over the control channel, so the request times out.
     causes:
       - cause: The router disconnected while the dial was in progress.
         check: the controller logs `disconnected` for this `routerId`.

@@ -398,10 +398,17 @@ signatures:
     causes:
       - cause: No server certificate has the `edge.api.address` host in its SANs.
         check: '`could not find a server certificate for the edge.api.address host` appears nearby.'
+        if: {not-text: [could not sign network JWT]}
+      - id: signing-failed
+        cause: The controller found a matching server certificate, but could not sign with its key.
+        if: {text: [could not sign network JWT]}
     steps:
+      - repair: Fix the problem with the server certificate's key that `error` reports.
+        for: signing-failed
       - check: Check that the server certificate's SANs include the host in `edge.api.address`.
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
         run-on: the controller's host
+        for: not signing-failed
       - repair: If `edge.api.address` is wrong, correct it and the matching `web` bind point's `address`, then restart.
         command: '@restart ziti-controller'
         run-on: the controller's host
@@ -409,9 +416,11 @@ signatures:
           the controller will not start if the two differ. The restart pauses authentication and new connections, so
           restart cluster members one at a time.
         impact: stop
+        for: not signing-failed
       - repair: If the address is correct, reissue the client API's server certificate with that host added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.
+        for: not signing-failed
     see-also: One-time tokens are also affected, so `ziti edge create identity` and `create enrollment ott` fail.
 
   - id: router-re-enrollment-failed

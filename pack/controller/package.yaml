@@ -196,15 +196,14 @@ signatures:
       - 'ERROR: root CA key not found: %s' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'ERROR: something went wrong during bootstrapping' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 1.1.6
     meaning: >-
-      The script stopped before it could generate the PKI and configuration. In a container, this causes a restart
-      loop.
+      The script stopped before it finished setting up the controller. In a container, this causes a restart loop.
     causes:
       - id: something-went-wrong
         cause: A setup command failed, and its error is printed before this message.
         if: {text: [something went wrong]}
       - cause: The variable in the error is not set in the container environment or answer file.
         check: run `docker compose config`, or review the file passed to `bootstrap.bash`.
-        if: {not-text: [something went wrong]}
+        if: {not-text: [something went wrong, root CA cert not found, root CA key not found]}
       - cause: A joining controller was not given the first controller's root CA certificate and key.
         check: run `ls root/certs root/keys` in the directory that `ZITI_CLUSTER_NODE_PKI` names.
         confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]

@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: api-over-the-network-itself
-    title: Controller cannot serve its API over the overlay
+    title: Controller's overlay bind point failed or lacks mutual TLS
     category: controllers
     severity: critical
     program: controller
@@ -14,19 +14,26 @@ signatures:
       - service must be supplied when using an identity binding # common/bindpoints/overlay.go, from 2.0.0
       - The configured certificate verification method [%s] will not support mutual TLS # common/bindpoints/overlay.go, from 2.0.0
     meaning: >-
-      A `web` bind point that uses `identity:` instead of `interface:` could not host its service. The controller
-      exits with a configuration error or the nil pointer panic described in `web-port-not-opened`.
+      A `web` bind point that uses `identity:` instead of `interface:` cannot serve some or all clients. If it cannot
+      host its service, the controller exits with a configuration error or the nil pointer panic described in
+      `web-port-not-opened`.
     causes:
       - cause: The network that carries the service is down, possibly because it depends on this controller.
         check: read the end of the error.
+        if: {not-text: [no identity configured, service must be supplied, will not support mutual TLS]}
       - cause: The service does not exist, or the identity has no Bind policy for it.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE`.
+        if: {not-text: [no identity configured, service must be supplied, will not support mutual TLS]}
       - cause: The bind point's `identity:` section is missing `file` (or `env`) or `service`.
         if: {text: [no identity configured, service must be supplied]}
+      - id: no-mutual-tls
+        cause: The bind point is listening, but does not request client certificates.
+        if: {text: [will not support mutual TLS]}
     steps:
       - check: Check that the service exists and that the identity can bind it.
         command: ziti edge policy-advisor identities {.identity} {.service}
         run-on: the network that carries the service
+        for: not no-mutual-tls
       - repair: Correct the bind point's `identity:` settings and restart the controller.
         run-on: in the `web` configuration
         warning: >-
@@ -36,6 +43,7 @@ signatures:
         warning: >-
           the API will be unreachable through that service. Always keep a bind point on a regular port, or an overlay
           failure will lock you out.
+        for: not no-mutual-tls
     see-also: >-
       The mutual TLS error cannot occur with xweb 3.0.4, which always requests a client certificate and ignores
       `tlsClientAuthenticationPolicy`.

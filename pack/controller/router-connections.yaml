@@ -141,10 +141,12 @@ signatures:
       - {error: router enrollment incomplete}
     capture:
       router: [routerId, {field: msg, regex: 'routerId: ([^):\s]+)'}, {field: error, regex: 'routerId: ([^):\s]+)'}]
-    meaning: A re-enrollment invalidated the certificate of router {router|in the error}, so it cannot connect.
+    meaning: >-
+      The record of router {router|in the error} has no certificate fingerprint, so the router cannot connect until it
+      finishes enrolling.
     resolved-meaning: >-
-      A re-enrollment invalidated the certificate of router {router|in the error}, so it could not connect until it
-      had enrolled.
+      The record of router {router|in the error} had no certificate fingerprint, so the router could not connect until
+      it had enrolled.
     causes:
       - cause: The JWT from `ziti edge re-enroll edge-router` has not been used.
         check: >-

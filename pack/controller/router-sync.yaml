@@ -33,7 +33,7 @@ signatures:
     see-also: The router logs `{quote:server-hello}` once it has connected.
 
   - id: router-answer-dropped
-    title: Controller dropped a message from an untracked router
+    title: Controller dropped a sync message from a router
     category: access
     severity: warning
     program: controller
@@ -47,12 +47,18 @@ signatures:
     harmless-note: This is harmless if the router reconnects immediately.
     retried: {subject: [routerId]}
     meaning: >-
-      The message arrived after the controller had stopped tracking that connection. Unless the router reconnects, it
-      may appear online without being advertised to clients.
+      The controller ignored a router's hello, resync or subscribe request. Until a later one succeeds, the router may
+      appear online while it has stale data or is not advertised to clients.
     causes:
-      - cause: The router reconnected several times in quick succession.
+      - cause: The controller no longer tracked the connection, as happens when a router reconnects repeatedly.
         check: look for nearby `disconnect event` messages for the same router.
+        if: {not-text: [could not determine edge-router membership]}
+      - id: record-unreadable
+        cause: The controller could not read the router's record from its database.
+        if: {text: [could not determine edge-router membership]}
     steps:
+      - repair: Fix the database problem reported in `error`. The router subscribes again automatically.
+        for: record-unreadable
       - check: Compare the router's edge status with its fabric status.
         command: ziti edge list edge-routers 'id="{routerId}"'; ziti fabric list routers 'id="{routerId}"'
       - repair: >-
@@ -61,6 +67,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
+        for: not record-unreadable
     see-also: The open bug openziti/ziti#844 describes this state after a dropped connection.
 
   - id: router-greeting-crashed
@@ -295,11 +302,14 @@ signatures:
           The controller cannot sign or store the certificate because of its signing key, its database or a missing
           leader.
         check: read `error`.
+        if: {not-text: [not found by fingerprint, failed to send enrollment certificate response, enrollment without certificate, could not convert message]}
       - id: not-found-by
         cause: The router was renewed or re-enrolled after this control channel opened with its previous certificate.
         if: {text: [not found by fingerprint]}
       - cause: The control channel closed before the new certificates were sent.
         if: {text: [failed to send enrollment certificate response]}
+      - cause: The request came without a client certificate or could not be decoded.
+        if: {text: [enrollment without certificate, could not convert message]}
     steps:
       - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
         command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
@@ -368,7 +378,13 @@ signatures:
     causes:
       - cause: The router's control channel is slow or has just dropped.
         check: look for `disconnected` or `heartbeat not received in time` in the controller's log.
+        if: {not-text: [failed to check if router exists]}
+      - id: record-unreadable
+        cause: The controller could not read the peer's record from its database.
+        if: {text: [failed to check if router exists]}
     steps:
+      - repair: Fix the database problem reported in `error`.
+        for: record-unreadable
       - repair: Wait a minute for the controller to retry.
         for: just-began
       - check: If the message persists, check that the router is online.
@@ -445,13 +461,16 @@ signatures:
     harmless-note: This is expected when a router disconnects.
     retried: {}
     meaning: >-
-      The tunneler in a 1.x router received no response to its service list request and keeps using its previous list.
+      The controller hit an error on a service list request from the tunneler in a 1.x router. Unless the error
+      concerns only the `last update time`, the tunneler gets no response and keeps using its previous list.
     causes:
       - cause: Tunneling is not enabled for the router.
         if: {text: [tunneling not enabled]}
       - cause: A service has a malformed config.
         check: the `service` field identifies it.
         if: {text: [failed to parse config data]}
+      - cause: The request was too long, so the controller closed the control channel.
+        if: {text: [request too long]}
     steps:
       - repair: Fix the cause shown in `error`.
       - check: If the message names a service, inspect its configs.

@@ -435,11 +435,16 @@ signatures:
     causes:
       - cause: The path is wrong, or is relative to a different working directory.
         check: see the paths under `signingCert`. The Linux package runs in /var/lib/ziti-controller.
+        if: {not-text: [required configuration value]}
       - cause: The service user cannot read the file.
         check: run `ls -l <file>` and `namei -l <file>`.
         confirmed-by: [permission denied]
+        if: {not-text: [required configuration value]}
       - cause: The path has a `file:` or `pem:` prefix, which `cert` and `ca` do not support.
         check: look for the prefix under `signingCert`.
+        if: {not-text: [required configuration value]}
+      - cause: The `signingCert` section lacks `cert` or `key`.
+        if: {text: [required configuration value]}
     steps:
       - check: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
