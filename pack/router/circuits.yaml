@@ -42,15 +42,18 @@ signatures:
     harmless-note: This is expected when a router stops or restarts, for circuits that start or end there.
     retried: {}
     meaning: >-
-      The circuit lost its path, and there was no alternate or a router rejected it. After `error rerouting circuit,
-      removing`, or `error re-routing circuit` on attempt 1, the client must reconnect. Other reroute errors are
-      retried.
+      There was no alternate path for the circuit, or a router did not accept the new route. After `error rerouting
+      circuit, removing`, or `error re-routing circuit` on attempt 1, the client must reconnect. Other reroute errors
+      are retried.
     causes:
       - cause: The only link or transit router on the path went down.
         check: run `ziti fabric list links`.
         confirmed-by: [can't route from]
+        if: {not-text: [smart route update]}
       - cause: The initiating or terminating router disconnected.
         check: the controller logs `disconnected` with that `routerId`.
+      - cause: Smart routing was moving the circuit to a cheaper path, so its old path may still work.
+        if: {text: [smart route update]}
     steps:
       - check: List the remaining links between the initiating and terminating routers.
         command: ziti fabric list links 'true limit none'
@@ -80,8 +83,8 @@ signatures:
       - {stop: 30s}
     retried: {limit: 10m, subject: [ctrlId]}
     meaning: >-
-      The router has no control channel to the controller that owns the circuits. Dead circuits remain listed until it
-      reconnects.
+      The router could not report failed or idle circuits, because it had no control channel to the controller or the
+      send failed. Dead circuits can remain listed on that controller.
     causes:
       - cause: The controller in `ctrlId` is down or unreachable.
         check: run `ziti fabric inspect connected-routers`.

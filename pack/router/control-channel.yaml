@@ -102,7 +102,7 @@ signatures:
         cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     steps:
-      - check: Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle.
+      - check: Compare `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts` with the router's CA bundle.
       - repair: >-
           If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
         command: zlog rules show recipe-controller-certificate

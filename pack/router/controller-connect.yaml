@@ -53,7 +53,7 @@ signatures:
       - cause: The router dials an address that the controller's server certificate does not list.
         if: {text: [certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: The router could not verify the controller's server certificate.
-        check: inspect the chain with `openssl s_client -connect <host>:<port> -showcerts </dev/null`.
+        check: inspect the chain with `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts </dev/null`.
         if: {text: [x509], not-text: [is after, is before, certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: Two connection attempts overlapped, and the control channel is already up.
         check: the error does not recur for this endpoint.
@@ -127,8 +127,8 @@ signatures:
       - unable to parse endpoint address, ignoring # router/env/ctrls.go, until 2.0.0-pre3
     capture: [ctrlId, endpoint, detail, error]
     meaning: >-
-      A controller's endpoint address is empty or cannot be parsed. The router cannot connect to that controller, so
-      circuits created by that controller cannot use this router.
+      A controller's endpoint address is empty or cannot be parsed. Unless that controller has another valid endpoint,
+      the router cannot connect to it, and that controller's circuits cannot use this router.
     causes:
       - cause: A cluster member advertises a malformed address.
         check: run `ziti agent cluster list` on a controller and read the Address column.

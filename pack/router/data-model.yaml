@@ -26,8 +26,8 @@ signatures:
       `state` appear only during shutdown.
     retried: {noise: 5}
     meaning: >-
-      The router missed an update to services, identities or policies. Until it resyncs, its clients may not see new
-      services or may keep access that was revoked.
+      The router missed an update to services, identities or policies, or could not subscribe to updates. Until it
+      resyncs, its clients may not see new services or may keep access that was revoked.
     causes:
       - cause: A burst of changes filled the router's queue.
         check: a script or bulk update ran at that time.
@@ -115,7 +115,7 @@ signatures:
     harmless:
       - {when: {error: token is expired}}
     retried: {}
-    meaning: JWT validation failed, so the client could not connect.
+    meaning: JWT validation failed, so the router rejected the client's connection or request.
     causes:
       - cause: The token expired, for example while the device was asleep.
         confirmed-by: [token is expired]
@@ -289,11 +289,14 @@ signatures:
       - {start: 1m}
     retried: {}
     meaning: >-
-      With no control channel, the router could not determine the network's root CA. The client may be rejected with
-      `invalid client certificate for api session`.
+      The router could not determine the network's root CA, which it reads from a control channel's certificates. The
+      client may be rejected with `invalid client certificate for api session`.
     causes:
       - cause: The router cannot reach any controller.
         check: the router also logs `unable to connect controller`.
+        if: {not-text: [has no certificates]}
+      - cause: A control channel exists, but it has no controller certificates.
+        if: {text: [has no certificates]}
     steps:
       - investigate: Find out why the control channel is down; clients retry automatically once it is restored.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
@@ -404,6 +407,9 @@ signatures:
     causes:
       - cause: The certificate uses an encoding that Go rejects, such as a negative serial number in Go 1.23 and later.
         confirmed-by: [negative serial number]
+        if: {not-text: [PKIX public key DER, unknown public key format]}
+      - cause: The key is in a format that this version does not support.
+        if: {text: [unknown public key format]}
     steps:
       - check: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}

@@ -73,7 +73,7 @@ signatures:
         check: compare `current time` in the error with the real time.
         if: {text: [is after], state: tls-fails}
       - cause: This router could not verify the peer's certificate.
-        check: inspect the chain with `openssl s_client -connect <host>:<port> -showcerts </dev/null`.
+        check: inspect the chain with `openssl s_client -connect <host>:<port> -alpn ziti-link -showcerts </dev/null`.
         if: {text: [x509], not-text: [is after], state: tls-fails}
       - cause: The routers share a link group but are not meant to link.
         check: compare `groups` under `link.dialers` and `link.listeners` on both routers.

@@ -148,6 +148,7 @@ signatures:
     causes:
       - cause: The control channel dropped immediately after connecting.
         check: '`unable to connect controller` or a reconnect follows.'
+        if: {not-text: [could not unmarshal]}
       - cause: The controller and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [unmarshal]

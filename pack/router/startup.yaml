@@ -280,7 +280,7 @@ signatures:
       - error creating Xlink dialer (%s) # router/router.go, until 2.1.0-pre1
       - error creating Xlink listener (%s) # router/router.go, until 2.1.0-pre1
     capture: [error]
-    meaning: The router exited because it could not load a link listener or dialer.
+    meaning: The router exited because it could not load a link listener, a link dialer or another `link` setting.
     causes:
       - cause: 'An entry is missing `binding: transport`, or a listener is missing `bind`.'
         check: run `grep -n -A12 '^link' <config>`.
@@ -367,7 +367,7 @@ signatures:
     capture:
       error: error
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
-    meaning: The router could not set up its listener for links from other routers, and exited.
+    meaning: The router could not apply its `link` configuration or open its link listener, and exited.
     causes:
       - cause: Another process is using the port.
         check: run `sudo ss -ltnp`.

@@ -272,12 +272,17 @@ signatures:
       One occurrence per hosting application is expected after an upgrade. At warning level, the request was an unbind,
       a bind update or a health report.
     retried: {}
-    meaning: The router could not validate the hosting application's session, so it did not create a terminator.
+    meaning: >-
+      The router could not validate the hosting application's session, so it did not create or change the terminator.
     causes:
       - cause: The token has expired or belongs to an earlier API session.
         confirmed-by: [token is expired, does not match service session]
+        if: {not-text: [invalid session type]}
       - cause: The application still holds a session from before the controller was upgraded to 2.0.
         check: restarting the application fixes it.
+        if: {not-text: [invalid session type]}
+      - cause: The application sent a valid service session token that is not of type Bind.
+        if: {text: [invalid session type]}
     steps:
       - repair: Restart the hosting application.
         run-on: the hosting tunneler's host
@@ -300,12 +305,13 @@ signatures:
     harmless:
       - {when: {msg: edge channel closed while setting up terminator}}
     retried: {}
-    meaning: >-
-      The bind failed, and the hosting application received the reason in `error`. Routers on 1.x use this legacy
-      method only with very old controllers.
+    meaning: The bind did not complete. Routers on 1.x use this legacy method only with very old controllers.
     causes:
       - cause: The controller rejected the request.
         check: the controller logs `responded with error` for operation `create.terminator`.
+        if: {not-text: [edge channel closed while]}
+      - cause: The hosting application disconnected, so the router removed the new terminator.
+        if: {text: [edge channel closed while]}
     steps:
       - repair: Troubleshoot the controller's reason, shown in the `error` field.
         for: error-unknown
@@ -373,8 +379,8 @@ signatures:
       - {when: {msg: 'failed to update bind, no listener found', func: processHealthEvent}}
     retried: {}
     meaning: >-
-      A cost, precedence or health update from a hosting application did not reach the controller. Dials still use the
-      previous values.
+      A cost, precedence or health update from a hosting application was not sent, or the controller did not confirm
+      it. Dials may still use the previous values.
     causes:
       - cause: The control channel is down or slow.
         confirmed-by: [no controller available]

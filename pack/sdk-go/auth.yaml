@@ -132,8 +132,9 @@ signatures:
     capture: [error]
     harmless-note: This is expected for a minute or two after sleep or a controller restart.
     retried: {limit: 10m}
-    meaning: The client does not learn of service and policy changes until a retry succeeds.
-    resolved-meaning: Each failed refresh delayed any service and policy changes until a retry succeeded.
+    meaning: The client may miss service, policy or edge router changes until a retry succeeds.
+    resolved-meaning: >-
+      Each failed refresh may have delayed service, policy or edge router changes until a retry succeeded.
     causes:
       - cause: The controller is restarting or unreachable, or the cluster has no leader.
         check: read the controller's log at that time.
@@ -202,8 +203,9 @@ signatures:
       - 'could not refresh apiSession: %s' # sdk-golang/ziti/ziti.go
     capture: [error]
     meaning: >-
-      The client retries after a few seconds or minutes, which is expected while no controller is reachable.
-      With `error type *oidc.Error`, the session has ended and retries cannot succeed (openziti/sdk-golang#777).
+      Unless it logs `session lost`, the client retries after a few seconds or minutes, which is expected while no
+      controller is reachable. With `error type *oidc.Error`, the session has ended and retries cannot succeed
+      (openziti/sdk-golang#777).
     causes:
       - {id: session-lost, if: {text: [session lost]}}
       - {id: oidc-error, if: {text: [oidc.Error]}}

@@ -140,12 +140,12 @@ signatures:
       - {start: 1m}
     retried: {}
     meaning: >-
-      The dial failed because no allowed edge router is online, or none connected before the dial timeout, 5 seconds
-      by default.
+      The dial failed because no allowed edge router is online, the client could not list the routers, or none
+      connected before the dial timeout, 5 seconds by default.
     causes:
       - cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
-        if: {text: [available]}
+        if: {text: [available], not-text: [refresh errored, unable to list edge routers]}
       - cause: The request to the controller for the service's routers failed with the error in the message.
         if: {text: [refresh errored, unable to list edge routers]}
       - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
@@ -153,6 +153,9 @@ signatures:
         if: {text: [connected in time], state: connect-fails}
       - cause: The client does not trust the router's certificate, or the router rejects its API session.
         check: read the preceding errors that have a `router` field.
+        if: {not-text: [no edge routers available, unable to list edge routers]}
+      - cause: The controller found no online edge router that both the identity and the service can use.
+        if: {text: [refresh errored … NO_EDGE_ROUTERS_AVAILABLE, unable to list edge routers … NO_EDGE_ROUTERS_AVAILABLE]}
     steps:
       - check: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q

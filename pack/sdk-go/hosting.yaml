@@ -214,8 +214,9 @@ signatures:
     causes:
       - cause: The controller still has a stale terminator.
         check: run `ziti edge list service terminators <service>`.
+        if: {not-text: [Failed to establish connection, crypto session, already in use, failed to start, child connection]}
       - id: failed-establish-connection
-        cause: The backend server did not accept the connection.
+        cause: The application failed the dial, usually because it could not connect to the backend server.
         check: look for `dial failed` nearby.
         if: {text: [Failed to establish connection]}
     steps:

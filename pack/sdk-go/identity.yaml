@@ -217,10 +217,12 @@ signatures:
       - 'could not read process signatures: %s' # sdk-golang/ziti/edge/posture/process_notjs.go
       - total processes found was zero, this is unexpected # sdk-golang/ziti/edge/posture/process_notjs.go
     meaning: >-
-      The client could not read the required process's executable or signature, so checks on its hash or signer fail.
+      The client could not list processes, or could not read the required process's executable or signature. Posture
+      checks that need this data fail.
     causes:
       - cause: The client's user lacks permission to read the executable.
         check: run `ls -l <file>`.
+        if: {not-text: [total processes found was zero]}
       - cause: On Windows, the executable's signature could not be parsed.
         if: {text: [could not read process signatures]}
       - id: total-processes-found

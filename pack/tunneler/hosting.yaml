@@ -274,11 +274,14 @@ signatures:
     harmless-note: Isolated occurrences are expected during restarts.
     retried: {subject: [service]}
     meaning: >-
-      The terminator's cost and precedence are stale, so dials may go to a failed backend or avoid one that has
-      recovered.
+      A health event, check result or terminator update was lost. If the terminator's cost and precedence are now
+      stale, dials may go to a failed backend or avoid one that has recovered.
     causes:
       - cause: The connection to the edge router or controller was down.
         check: look for connection errors nearby.
+        if: {not-text: [result dropped]}
+      - cause: Health check results arrived faster than the tunneler could process them.
+        if: {text: [result dropped]}
     steps:
       - repair: Wait a few minutes for the next health check, then review the terminator's cost and precedence.
         command: ziti edge list service terminators '{service}'
