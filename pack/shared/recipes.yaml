@@ -900,10 +900,15 @@ recipes:
         command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
         if: {known: by-connection}
       - confirm: >-
-          Confirm that {nodes} can {operation|work without this error}. Export the same logs into a new directory,
-          `after/`, and compare.
+          Confirm that the next attempt to {operation} succeeds. Export the same logs into a new
+          directory, `after/`, and compare.
         command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
-        if: {known: by-line}
+        if: {known: by-line, unknown: no-operation}
+      - confirm: >-
+          Confirm that {nodes} can work without this error. Export the same logs into a new directory, `after/`, and
+          compare.
+        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
+        if: {known: by-line, unknown: operation}
       - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts}.
         if: {known: by-retry, unknown: no-host}
       - confirm: Confirm that the next attempt to {operation} succeeds.

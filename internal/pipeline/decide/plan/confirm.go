@@ -48,6 +48,9 @@ func (d *draft) confirmation() []diagnosis.Step {
 	} else {
 		values["named-hosts"] = values["nodes"]
 	}
+	if d.operation() == "" {
+		values["no-operation"] = "yes"
+	}
 	maps.Copy(values, d.placeAndPeriod())
 	if len(id.Clients) == 1 {
 		if n := d.Finding.Scope.History.Node(id.Clients[0]); n == nil || n.ZitiName != "" { // a file is no client

@@ -69,7 +69,8 @@ func (d *draft) onlyNodeNamedAfterFile() *diagnosis.Node {
 	if known := d.Finding.Scope.History.Node(n.Name); known != nil && known.ZitiName != "" {
 		return nil
 	}
-	if !slices.ContainsFunc(n.Sources, func(source string) bool { return strings.Contains(source, n.Name) }) {
+	namesIt := func(source string) bool { return strings.Contains(source, n.Name) }
+	if n.Name != diagnosis.ThisNode && !slices.ContainsFunc(n.Sources, namesIt) {
 		return nil
 	}
 	return n
