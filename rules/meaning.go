@@ -214,12 +214,12 @@ func (l *LineContext) addAdvice(m *Meaning, confirmed, possible []Cause, namesCa
 }
 
 // summary returns the meaning of s, followed by that of its error, in the tense that suits the incident.
-func (s *Signature) summary(ofError string, resolved bool, value ValueFunc) string {
-	meaning := Fill(s.Meaning.Get(), value)
+func (sig *Signature) summary(ofError string, resolved bool, value ValueFunc) string {
+	meaning := Fill(sig.Meaning.Get(), value)
 	switch {
-	case resolved && s.ResolvedMeaning != "":
-		meaning, ofError = Fill(s.ResolvedMeaning, value), textutil.Retell(ofError)
-	case resolved && s.Bug == nil: // a bug outlasts its incident
+	case resolved && sig.ResolvedMeaning != "":
+		meaning, ofError = Fill(sig.ResolvedMeaning, value), textutil.Retell(ofError)
+	case resolved && sig.Bug == nil: // a bug outlasts its incident
 		meaning = textutil.Retell(meaning)
 		ofError = textutil.RetellAfter(meaning, ofError)
 	}

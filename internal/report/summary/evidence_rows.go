@@ -42,9 +42,9 @@ var evidenceRows = []evidenceRow{
 	{"keeps-failing", func(l candidateLine) bool {
 		isBetweenNodes := l.of.HasInferredPlace() && (l.of.Dial == nil || l.isAtFault())
 		return isBetweenNodes && l.Key && l.Phrase != "" && l.Total.Count > 1 &&
-!slices.ContainsFunc(l.of.Evidence, func(e diagnosis.Evidence) bool {
-return e.Key && e.Node == l.Node && e.Phrase != "" && e.Total.Count > l.Total.Count
-})
+			!slices.ContainsFunc(l.of.Evidence, func(e diagnosis.Evidence) bool {
+				return e.Key && e.Node == l.Node && e.Phrase != "" && e.Total.Count > l.Total.Count
+			})
 	}},
 	// The host's "connect to wiki:8080 failed: connection refused", and not the router's "rejected by application".
 	{"says-why", func(l candidateLine) bool {
