@@ -67,6 +67,9 @@ func (j *judge) noteOpenRejections(c *finding.Judged, lines []*event.Match) {
 	if c.Signature.IsFinding() || c.Signature.Severity == diagnosis.Info {
 		return
 	}
+	if len(j.Nodes) > 1 { // the other nodes would reject a bad certificate too, and say so
+		return
+	}
 	isRejection := func(m *event.Match) bool {
 		reason := j.Rules.InnermostReason(m.Text)
 		return reason != nil && reason.Class == rules.Trust
