@@ -22,13 +22,13 @@ signatures:
   - id: defect-ziti-4116-4
     same-as: defect-ziti-4116
     severity: error
-    title: HA authentication fails intermittently after a certificate renewal
+    title: Controller does not know the key that signed a token
     program: controller
     texts:
       - 'invalid kid: '
     meaning: >-
-      A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. It now signs with a key
-      that its peers do not know, so some new sessions fail.
+      Sessions with such a token fail. If a controller's certificate is renewed at runtime, as the 2.0 Linux packages
+      do monthly, it signs with a key that its peers do not know.
 
   - id: defect-ziti-4196
     title: Controller ignores a router's links after a fast reconnect

@@ -236,8 +236,8 @@ signatures:
     harmless-note: This is expected around sleep and re-authentication.
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: >-
-      The device's current process, domain, MAC address or wake data was not delivered. Services with posture checks
-      may be denied until it is.
+      The device's current process, domain, MAC address or wake data was not delivered, so posture checks use older
+      data.
     causes:
       - cause: The controller did not respond, or the API session had ended.
         if: {not-text: [failed to update posture]}
@@ -245,7 +245,7 @@ signatures:
         cause: The edge router connection dropped before the router replied.
         if: {text: [failed to update posture]}
     steps:
-      - repair: Wait for the client to authenticate and resubmit.
+      - repair: Wait for the client to resubmit its data. It does not resend the report of a wake or an unlock.
       - check: If the error persists, check that the controller responds.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client

@@ -229,7 +229,7 @@ signatures:
       - repair: Restart the process to clear the deadlock.
         warning: this drops its connections until clients reconnect.
       - prevent: Upgrade to the latest version, since a deadlock is a bug.
-      - prevent: If that version also hangs in `{crash.function|the same function}`, report it with the full dump.
+      - prevent: If that version also hangs in {crash.function|the same function}, report it with the full dump.
     samples:
       match:
         - |-

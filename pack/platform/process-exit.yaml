@@ -285,8 +285,8 @@ diagnoses:
       - prevent: If the panic recurs, upgrade to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - investigate: >-
-          Search {end.tracker|the program's issue tracker} for the message and `{end.crash.called|the first
-          function}`. If there is no match, open an issue with the full stack trace and version.
+          Search {end.tracker|the program's issue tracker} for the message and {end.crash.called|the first function}.
+          If there is no match, open an issue with the full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'
         expect: '`status=2/INVALIDARGUMENT` at the time of the panic'

@@ -70,8 +70,8 @@ diagnoses:
       - check: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti fabric list routers 'limit none'
       - repair: >-
-          If the router exists with no fingerprint or a different one, or does not trust the controllers' CA, re-enroll it, which
-          also refreshes its CA bundle:
+          If the router exists with no fingerprint or a different one, or does not trust the controllers' CA,
+          re-enroll it, which also refreshes its CA bundle:
         warning: this invalidates the router's current certificate.
         risky: true
         for: not router-missing

@@ -277,18 +277,25 @@ signatures:
     causes:
       - cause: The token has expired or belongs to an earlier API session.
         confirmed-by: [token is expired, does not match service session]
-        if: {not-text: [invalid session type]}
+        if: {not-text: [invalid session type, could not find api session]}
       - cause: The application still holds a session from before the controller was upgraded to 2.0.
         check: restarting the application fixes it.
-        if: {not-text: [invalid session type]}
+        if: {not-text: [invalid session type, could not find api session]}
       - cause: The application sent a valid service session token that is not of type Bind.
         if: {text: [invalid session type]}
+      - id: channel-without-session
+        cause: The router had no API session on record for the application's connection.
+        if: {text: [could not find api session]}
     steps:
       - repair: Restart the hosting application.
         run-on: the hosting tunneler's host
         warning: restarting drops the application's connections.
       - prevent: If the error recurs, upgrade the application.
         run-on: the hosting tunneler's host
+        for: not channel-without-session
+      - prevent: If the error recurs on a router older than 1.6.2, upgrade the router.
+        warning: upgrading restarts the router, which drops its connections.
+        for: channel-without-session
     see-also: The hosting application's bind fails with the same error.
 
   - id: old-host-could-not-register

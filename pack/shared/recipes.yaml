@@ -48,7 +48,7 @@ recipes:
         run-on: the affected host
       - do: If it crashes again, upgrade to the latest version, which may fix the bug.
       - do: >-
-          Search the OpenZiti issues for `{function|the first OpenZiti function in the stack trace}` to find a
+          Search the OpenZiti issues for {function|the first OpenZiti function in the stack trace} to find a
           workaround. If there is no issue, open one with the full stack trace.
 
   - id: recipe-copy-model
