@@ -125,7 +125,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 	for i, item := range listNumber.Split(section[1], -1)[1:] {
 		instruction, warning, _ := strings.Cut(item, " Warning: ")
 		instruction, warning = normalize(instruction), normalize(warning)
-		if strings.HasSuffix(instruction, "the full procedure") { // it refers to a last resort, and has no command
+		if strings.HasSuffix(instruction, "procedure that --verbose shows") { // a last resort has no command
 			continue
 		}
 		var sources, warnings []string

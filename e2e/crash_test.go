@@ -20,7 +20,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 	}{
 		"a router": {"panic: runtime error: index out of range [5] with length 5\n\ngoroutine 2210 [running]:\n" +
 			"github.com/openziti/ziti/router/xgress_edge.(*edgeClientConn).sortListeners(0xc000a1c0c0)\n\tgithub.com/openziti/ziti/router/xgress_edge/listener.go:212 +0x9a4\n",
-			[]string{"index out of range [5] with length 5", "(*edgeClientConn).sortListeners", "`sortListeners`"}},
+			[]string{"index out of range [5] with length 5", "(*edgeClientConn).sortListeners", "message and sortListeners"}},
 		"a request to a controller": {"[ 812.604]   ERROR github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func2.1: panic caught by server handler: runtime error: integer divide by zero\n" +
 			"goroutine 158 [running]:\n" + caught + "github.com/openziti/ziti/controller/model.(*PostureManager).rateDevices(...)\n\tgithub.com/openziti/ziti/controller/model/posture.go:90\n",
 			[]string{"integer divide by zero", "(*PostureManager).rateDevices", "for rateDevices"}},
@@ -30,7 +30,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 			[]string{"nil pointer dereference", "(*PostureManager).rateDevices"}},
 		"a tunneler in a debugger": {"Program terminated with signal SIGSEGV, Segmentation fault.\n#0  0x00007f3c1a2b4000 in __strlen_avx2 () from /lib/libc.so.6\n" +
 			"#1  0x000055d0c3c1a2b4 in ziti_sort_routers (ztx=0x55d0c5) at library/routers.c:310\n",
-			[]string{"in ziti_sort_routers", "`ziti_sort_routers`"}},
+			[]string{"in ziti_sort_routers", "issues for ziti_sort_routers"}},
 	} {
 		_, out, errOut := runZlog(t, c.log, "diagnose", "-o", "json")
 		var r diagnosis.Result

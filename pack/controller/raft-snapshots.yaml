@@ -67,7 +67,7 @@ signatures:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on the follower will be lost. Do not initialize it after the reset.
         risky: true
-        last-resort: If the follower keeps failing to load a complete snapshot, continue with the full procedure.
+        last-resort: If the follower keeps failing to load a complete snapshot, continue with the full procedure that --verbose shows.
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'

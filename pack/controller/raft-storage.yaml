@@ -108,7 +108,7 @@ signatures:
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
-        last-resort: If `raft.db` is corrupt, continue with the full procedure.
+        last-resort: If `raft.db` is corrupt, continue with the full procedure that --verbose shows.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

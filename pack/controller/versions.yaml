@@ -110,7 +110,7 @@ signatures:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
         risky: true
-        last-resort: If the upgraded controller still does not replicate, continue with the full procedure.
+        last-resort: If the upgraded controller still does not replicate, continue with the full procedure that --verbose shows.
     samples:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'
@@ -274,7 +274,7 @@ diagnoses:
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         risky: true
-        last-resort: If one is still not connected, continue with the full procedure.
+        last-resort: If one is still not connected, continue with the full procedure that --verbose shows.
       - recipe: recipe-agent
     confirm:
       - command: '@cluster list'

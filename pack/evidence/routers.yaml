@@ -60,8 +60,8 @@ diagnoses:
       - confidence: likely
         headline: "Every listed terminator of {f.services} is on an offline router"
         summary: >-
-          The router list shows {f.routers} as offline. If the terminator list had a filter, there may be other
-          terminators.
+          The router list shows {f.routers} as offline. If the terminator list had a filter, {f.services} may have
+          other terminators.
         steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {unfiltered: "false"}}]
 
   - id: listed-routers-all-offline
@@ -69,7 +69,7 @@ diagnoses:
     headline: "Every listed router is offline: {f.routers}"
     kind: fault
     severity: error
-    summary: No router in the list is connected to the controller.
+    summary: "The controller has no connection from {f.routers}."
     cause: Clients need an online edge router to dial or host a service.
     remedy:
       - check: Check that the router is enrolled and running. Its log shows why it cannot reach the controller.

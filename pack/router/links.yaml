@@ -65,7 +65,8 @@ signatures:
         if: {state: connect-fails}
       - id: eof
         cause: >-
-          The connection was closed from the remote end.
+          The remote end closed the connection, as a router does with a dial that is meant for another router or that it
+          cannot verify.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
       - id: expired

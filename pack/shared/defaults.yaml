@@ -45,6 +45,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bservice(?:Name)?(?:=|:? )''(?P<service>[^'']+)'''
     - '\bservice(?:Name)?(?:=|: )(?P<service>[^\s\[\]",'']+)'
     - '\bapi session\. service (?P<service>[^"(]*[^"(\s])'
+    - '\bconfig (?:of type \S+|data) for service (?P<service>[^\s":]+)(?: type |[":]|$)'
     - '\bfailed for service (?P<service>[^,]+), intercepting '
     - '\b(?:open|stat|mkdir|unlink|exec) (?P<path>/[^\s:]+): '
     - '\b(?:open|stat|mkdir|unlink|exec) (?P<file>/[^\s:]+): '

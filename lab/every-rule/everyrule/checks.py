@@ -120,7 +120,7 @@ def plan(case):
     elif hidden and shown and shown[-1].get("purpose") == "confirm":
         before = words(text)[position(shown[0], text) : position(shown[-1], text)]
         if not re.search(
-            r"full procedure|(more|further|other|remaining) (\w+ )?(step|repair)|verbose (for|shows|lists|to see)",
+            r"(more|further|other|remaining) (\w+ )?(step|repair)|verbose (for|shows|lists|to see)",
             before,
         ):
             yield "repair skipped", hidden[0]["do"]
