@@ -351,7 +351,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} exited {loop.times} times in a row without a clean shutdown.'
-    cause: Each exit came within minutes of a startup.
+    cause: Each restart lasted a few minutes at most.
     remedy:
       - investigate: Read the last messages before each startup. If none explains the exit, check for OOM kills.
         command: sudo journalctl -k --grep oom

@@ -456,7 +456,7 @@ reasons:
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-        for: dns-fails
+        for: [dns-fails, just-began]
 
   - id: no-route
     summary: no route to host
