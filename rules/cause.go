@@ -182,7 +182,7 @@ func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Gua
 	}
 	var hosts []string
 	if l.value != nil {
-		hosts = FillRunOn(st.RunOn, l.value).Hosts
+		hosts = FillRunOn(st.RunOn, l.value, l.Lists).Hosts
 	}
 	return l.judgeShared(id, hosts), Guard{}
 }
@@ -245,4 +245,10 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		}
 	}
 	return confirmed, possible
+}
+
+// CheckIsInstruction reports whether the check of the cause tells the reader what to do, rather than what to observe.
+func (c *Cause) CheckIsInstruction() bool {
+	verb, _, _ := strings.Cut(c.Check, " ")
+	return verb == "run" || verb == "compare"
 }

@@ -12,7 +12,7 @@ import (
 var suppliedValues = strings.Fields(
 	"nodes node count duration incident-start incident-end subject peers services servers error by unit peer " +
 		"peer-unit time service router host port name versions newest-version behind missing-members member-losses " +
-		"voter-count nodes-exited")
+		"voter-count nodes-exited backend-server")
 
 // Misspellings returns the placeholders that nothing can fill, and that resemble one that something can. Any other
 // unknown placeholder is a value for the reader to supply. A rule with a misspelling still loads.

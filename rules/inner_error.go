@@ -102,7 +102,7 @@ func firstPresumingRepair(steps []RemediationStep) int {
 	i := slices.IndexFunc(steps, func(st RemediationStep) bool {
 		return st.Purpose == diagnosis.ToRepair && !st.isFor(AnyCause)
 	})
-	if i < 0 || strings.HasPrefix(steps[i].Do, "If ") {
+	if i < 0 || steps[i].isConditional() {
 		return len(steps)
 	}
 	return i

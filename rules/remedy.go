@@ -67,7 +67,8 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Danger)
-		st.SetRunOn(readRunOn(st.Machine, stripFallbacks))
+		place, manner := splitRunOn(st.Machine)
+		st.SetRunOn(diagnosis.RunOn{Place: stripFallbacks(place), Manner: stripFallbacks(manner)})
 		s.setScript(st, st.Command, noValues)
 	}
 	return out
@@ -96,17 +97,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		t.Versions, open.Versions = intersectRanges(t.Versions, open.Versions), ""
 		r := l.set.recipes[t.Recipe]
 		if r == nil {
-			out = append(out, diagnosis.Step{
-				Do: open.prefixWithConditions(t.Do), Command: t.Command, Machine: t.RunOn,
-				Danger: t.Warning, Versions: t.Versions,
-				Impact: t.Impact, Member: t.Member, OpenPlatform: len(open.Platform) > 0,
-				Purpose: t.Purpose, Risky: t.Risky, AsksRunning: t.isFor(Stopped) && t.Purpose != diagnosis.ToRepair &&
-					t.Purpose != diagnosis.ToRestore,
-				AsksList: t.asksForList(),
-			})
-			if t.LastResort != "" {
-				out[len(out)-1].Summary = open.prefixWithConditions(t.LastResort)
-			}
+			out = append(out, t.unfilled(&open))
 			continue
 		}
 		if r.Once && used[r.ID] {
@@ -114,12 +105,13 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		}
 		used[r.ID] = true
 		inner := *l
-		inner.value = t.With.valuesFrom(l.value)
+		inner.value, inner.Lists = t.With.valuesFrom(l.value), t.With.listsFrom(l)
 		for _, st := range inner.expand(inner.applicableSteps(r.Steps.Get()), used) {
-			st.Do = open.prefixWithConditions(st.Do)
+			open.applyTo(&st)
 			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
 			t.With.substituteInStep(&st)
 			st.Purpose, st.Risky = cmp.Or(t.Purpose, r.Purpose), t.Risky
+			st.SummaryIsConditional = t.isConditional()
 			st.Summary, st.Risk, st.Versions = t.Do, t.Warning, intersectRanges(t.Versions, st.Versions)
 			// a phrase such as "each of the others" names no member
 			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
@@ -186,6 +178,18 @@ func (ts Terms) valuesFrom(caller ValueFunc) ValueFunc {
 	}
 }
 
+// listsFrom is valuesFrom for lists of nodes.
+func (ts Terms) listsFrom(caller *LineContext) ListFunc {
+	return func(name string) []string {
+		argument, given := ts.argument(name)
+		inner := wholePlaceholder(argument)
+		if inner == nil || !given || caller.value == nil {
+			return nil
+		}
+		return caller.Lists.first(inner[1], caller.value)
+	}
+}
+
 // wholePlaceholder returns the submatches of placeholder if text is exactly one placeholder, or else nil.
 func wholePlaceholder(text string) []string {
 	if m := placeholder().FindStringSubmatch(text); m != nil && m[0] == text {
@@ -218,7 +222,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Danger = Fill(st.Do, value), Fill(st.Danger, value)
-		st.SetRunOn(FillRunOn(st.Machine, value))
+		st.SetRunOn(FillRunOn(st.Machine, value, l.Lists))
 		st.Summary, st.Risk = Fill(st.Summary, inProse), Fill(st.Risk, inProse)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {

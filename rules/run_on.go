@@ -7,29 +7,66 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
+// A ListFunc returns the nodes that a placeholder name lists, or nil if its value is not a list. The ValueFunc has the
+// same list as the reader sees it, which may be shortened: "er1, er2, er3 and 5 others".
+type ListFunc func(name string) []string
+
+// Of returns the nodes that a name lists. A nil ListFunc has no lists.
+func (lists ListFunc) Of(name string) []string {
+	if lists == nil {
+		return nil
+	}
+	return lists(name)
+}
+
+// first returns the nodes of the name that value.First selects from a comma-separated list.
+func (lists ListFunc) first(names string, value ValueFunc) []string {
+	for name := range strings.SplitSeq(names, ",") {
+		if value.First(name) != "" {
+			return lists.Of(name)
+		}
+	}
+	return nil
+}
+
 // runOnPlace matches a rule's run-on up to its first ", " outside placeholders and parentheses.
 var runOnPlace = textutil.LazyRegexp(`^(?:\{[^{}]*\}|\([^()]*\)|[^,]|,\S|,$)*`)
 
-// FillRunOn reads the run-on of a step, such as "{nodes}, as root", and fills in its placeholders.
-func FillRunOn(template string, value ValueFunc) diagnosis.RunOn {
-	return readRunOn(template, func(text string) string { return Fill(text, value) })
+// placePart matches a placeholder, or the words between two.
+var placePart = textutil.LazyRegexp(`\{[^{}]*\}|[^{]+`)
+
+// splitRunOn divides the run-on of a rule, such as "{nodes}, as root".
+func splitRunOn(template string) (place, manner string) {
+	place = runOnPlace().FindString(template)
+	return place, strings.TrimPrefix(template[len(place):], ", ")
 }
 
-// readRunOn divides a run-on before it applies fill, so that a comma in a value is not taken for the end of the place.
-func readRunOn(template string, fill func(string) string) diagnosis.RunOn {
+// FillRunOn reads the run-on of a rule, and fills in its placeholders. lists may be nil.
+func FillRunOn(template string, value ValueFunc, lists ListFunc) diagnosis.RunOn {
 	if template == "" {
 		return diagnosis.RunOn{}
 	}
-	place := runOnPlace().FindString(template)
-	manner := strings.TrimPrefix(template[len(place):], ", ")
-	return newRunOn(fill(place), fill(manner))
-}
-
-// newRunOn lists the hosts of a place. A capture is text, so several hosts arrive as "ctrl1, ctrl2 and ctrl3".
-func newRunOn(place, manner string) diagnosis.RunOn {
-	on := diagnosis.RunOn{Place: place, Manner: manner}
-	if place != "" {
-		on.Hosts = strings.Split(strings.ReplaceAll(place, " and ", ", "), ", ")
+	place, manner := splitRunOn(template)
+	on := diagnosis.RunOn{Place: Fill(place, value), Manner: Fill(manner, value)}
+	for _, part := range placePart().FindAllString(strings.TrimPrefix(place, "on "), -1) {
+		on.Hosts = append(on.Hosts, hostsOf(part, value, lists)...)
 	}
 	return on
+}
+
+// hostsOf returns the hosts in one part of a place. A value is never divided, since a name may contain any words.
+func hostsOf(part string, value ValueFunc, lists ListFunc) []string {
+	if p := wholePlaceholder(part); p != nil {
+		if nodes := lists.first(p[1], value); len(nodes) > 0 {
+			return nodes
+		}
+		return []string{Fill(part, value)}
+	}
+	var hosts []string
+	for words := range strings.SplitSeq(part, " and ") {
+		if words = strings.TrimSpace(words); words != "" {
+			hosts = append(hosts, words)
+		}
+	}
+	return hosts
 }

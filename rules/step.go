@@ -70,6 +70,30 @@ func (s *RemediationStep) readNode(d *decoder, n *yaml.Node) {
 	s.upgradeConditions()
 }
 
+// unfilled converts a step that is not a reference to a recipe. open has the conditions that are left to the reader.
+func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
+	acts := s.Purpose == diagnosis.ToRepair || s.Purpose == diagnosis.ToRestore
+	st := diagnosis.Step{
+		Do: s.Do, Command: s.Command, Machine: s.RunOn, Danger: s.Warning, Versions: s.Versions,
+		Impact: s.Impact, Member: s.Member, Purpose: s.Purpose, Risky: s.Risky,
+		OpenPlatform: len(open.Platform) > 0, AsksRunning: s.isFor(Stopped) && !acts, AsksList: s.asksForList(),
+		Conditional: s.isConditional(), Introduces: s.introducesRecipe(), Upgrades: strings.HasPrefix(s.Do, "Upgrade"),
+	}
+	open.applyTo(&st)
+	if s.LastResort != "" {
+		st.Summary = open.prefixWithConditions(s.LastResort)
+	}
+	return st
+}
+
+// isConditional reports whether the rule leaves it to the reader whether the step applies.
+func (s *RemediationStep) isConditional() bool { return strings.HasPrefix(s.Do, "If ") }
+
+// introducesRecipe reports whether the step supplies the instruction and the warning for a recipe that follows it.
+func (s *RemediationStep) introducesRecipe() bool {
+	return s.Command == "" && strings.HasSuffix(s.Do, ":")
+}
+
 // refersTo reports whether the `for` of the step mentions a cause.
 func (s *RemediationStep) refersTo(id string) bool {
 	return slices.ContainsFunc(s.For, func(entry string) bool {

@@ -125,7 +125,7 @@ func TestHTML_SeveralIncidentsHaveHeadingsAndNotesComeLast(t *testing.T) {
 func TestHTML_OnlyDataLossWarningsStandOut(t *testing.T) {
 	r, recipe := upgradeResult(), &diagnosis.Recipe{}
 	r.Diagnoses[0].Remediation = []diagnosis.Step{
-		{Command: "backup", Danger: "slow"}, {Do: "Reset it:", Danger: "loses data"},
+		{Command: "backup", Danger: "slow"}, {Do: "Reset it:", Introduces: true, Danger: "loses data"},
 		{Command: "stop", Danger: "offline", Impact: diagnosis.ImpactStop, Recipe: recipe},
 		{Command: "move", Danger: "only copy", Impact: diagnosis.ImpactReset, Recipe: recipe},
 	}

@@ -138,8 +138,8 @@ diagnoses:
   - id: dial-server-refuses
     title: Service's backend server is refusing connections
     layer: backend
-    headline: "Dials to {dial.services} fail: the backend server refuses connections"
-    resolved-headline: "Dials to {dial.services} failed: the backend server refused connections"
+    headline: "Dials to {dial.services} fail: the {backend-server|backend server} refuses connections"
+    resolved-headline: "Dials to {dial.services} failed: the {backend-server|backend server} refused connections"
     program: any
     kind: fault
     severity: error
@@ -213,8 +213,8 @@ diagnoses:
   - id: dial-server-silent
     title: Connections to the service's backend server time out
     layer: backend
-    headline: "Dials to {dial.services} fail: connections to the backend server time out"
-    resolved-headline: "Dials to {dial.services} failed: connections to the backend server timed out"
+    headline: "Dials to {dial.services} fail: connections to the {backend-server|backend server} time out"
+    resolved-headline: "Dials to {dial.services} failed: connections to the {backend-server|backend server} timed out"
     program: any
     kind: fault
     severity: error
@@ -255,8 +255,8 @@ diagnoses:
   - id: dial-server-unreachable
     title: Hosting tunneler has no route to the service's backend server
     layer: backend
-    headline: "Dials to {dial.services} fail: there is no route to the backend server"
-    resolved-headline: "Dials to {dial.services} failed: there was no route to the backend server"
+    headline: "Dials to {dial.services} fail: there is no route to the {backend-server|backend server}"
+    resolved-headline: "Dials to {dial.services} failed: there was no route to the {backend-server|backend server}"
     program: any
     kind: fault
     severity: error

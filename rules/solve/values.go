@@ -12,6 +12,15 @@ func (l *Logs) Value(name string, a *Solution) string {
 	return cmp.Or(l.resolve(name, nil, a), l.peerProperty(name, a))
 }
 
+// List returns the nodes behind a placeholder such as {loss.members}, or nil if it is not a list.
+func (a *Solution) List(name string) []string {
+	step, capture, _ := strings.Cut(name, ".")
+	if m, ok := a.named.get(step); ok {
+		return m.Lists[capture]
+	}
+	return nil
+}
+
 // Blamed returns the nodes that a solution's variant blames, as far as they are known.
 func (l *Logs) Blamed(a *Solution) []string {
 	var names []string

@@ -33,7 +33,7 @@ func (r *Result) Clone() *Result {
 		}
 		for k, st := range d.Remediation {
 			to := &c.Remediation[k]
-			to.ReadOnly, to.Summary, to.Risk = st.ReadOnly, st.Summary, st.Risk
+			to.ReadOnly, to.Summary, to.Risk, to.Introduces = st.ReadOnly, st.Summary, st.Risk, st.Introduces
 			to.RunOn.Place = st.RunOn.Place // it is part of Machine
 		}
 	}

@@ -50,7 +50,7 @@ func AskForBranch(steps []Step, addKnown func(Step) Step) []Step {
 }
 
 // ReplaceRecipes replaces the steps of a recipe by one that refers to it, if replace returns true. replace may complete
-// that reference. A step that ends with a colon introduces the recipe after it, and supplies the text and the warning.
+// that reference.
 func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) bool) []Step {
 	out := steps[:0:0]
 	for len(steps) > 0 {
@@ -62,11 +62,7 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 		for n < len(steps) && steps[n].Recipe != nil && *steps[n].Recipe == *recipe {
 			n++
 		}
-		reference, before := Step{Do: cmp.Or(steps[0].Summary, recipe.Title), Danger: steps[0].Risk}, out
-		if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
-			reference, before = out[last], out[:last]
-		}
-		reference.Do = strings.TrimRight(reference.Do, ".:") + "."
+		before, reference := SummarizeRecipe(out, steps[0])
 		reference.Command, reference.Purpose = "zlog rules show "+recipe.ID, steps[0].Purpose
 		reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
 		if i := slices.IndexFunc(steps[:n], func(s Step) bool { return s.Impact == ImpactReset }); i >= 0 {
@@ -80,6 +76,20 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 		steps = steps[n:]
 	}
 	return out
+}
+
+// SummarizeRecipe returns one step without a command in place of the recipe that st belongs to. If the last of the
+// earlier steps introduces the recipe, it becomes that summary, and is not among those before it.
+func SummarizeRecipe(earlier []Step, st Step) (before []Step, summary Step) {
+	before, summary = earlier, Step{
+		Do: cmp.Or(st.Summary, st.Recipe.Title), Danger: st.Risk, Purpose: st.Purpose,
+		Conditional: st.SummaryIsConditional,
+	}
+	if last := len(earlier) - 1; last >= 0 && earlier[last].Introduces {
+		before, summary = earlier[:last], earlier[last]
+	}
+	summary.Do, summary.Introduces = strings.TrimRight(summary.Do, ".:")+".", false
+	return before, summary
 }
 
 // HasImpact reports whether any of the steps has the given impact.

@@ -1,7 +1,5 @@
 package diagnosis
 
-import "strings"
-
 // RunOn is where a step is performed. Step.Machine is rendered from it.
 type RunOn struct {
 	Place  string   // one host or several, as the reader sees them: "ctrl2 and ctrl3", "the leader"
@@ -17,10 +15,8 @@ func (on RunOn) String() string {
 	return on.Place + ", " + on.Manner
 }
 
-// StartsWith reports whether the first host is a node. A rule may put words around its name: "on ctrl1 or a peer".
-func (on RunOn) StartsWith(node string) bool {
-	return len(on.Hosts) > 0 && strings.HasPrefix(strings.TrimPrefix(on.Hosts[0], "on ")+" ", node+" ")
-}
+// StartsWith reports whether the first host is a node.
+func (on RunOn) StartsWith(node string) bool { return len(on.Hosts) > 0 && on.Hosts[0] == node }
 
 // SetRunOn sets where the step is performed.
 func (s *Step) SetRunOn(on RunOn) { s.RunOn, s.Machine = on, on.String() }

@@ -33,6 +33,10 @@ type Step struct {
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 	AsksList      bool   `json:"-"` // it prints a list that zlog can read, and that decides a cause
+	Upgrades      bool   `json:"-"` // it asks for a newer version
+	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows
+	// Whether Do and Summary open with a condition that the reader must test.
+	Conditional, SummaryIsConditional bool `json:"-"`
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }

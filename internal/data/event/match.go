@@ -37,6 +37,8 @@ type Match struct {
 	Last    time.Time // time of the last occurrence; equal to Time if Count is 1
 	LastAt  time.Time // Last corrected for the node's estimated clock offset
 	Because []*Match  // for a fact, the matches that it was derived from
+	// Lists has, for a fact, the nodes behind each capture that names several.
+	Lists map[string][]string `json:"-"`
 	// Digest is the same for records that differ only in their time, within one process. It is 0 if unknown.
 	Digest uint64 `json:"-"`
 	Seq    int    // order of arrival within the analysis

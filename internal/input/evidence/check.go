@@ -82,8 +82,9 @@ type Logs struct {
 type Outcome struct {
 	Check  Check
 	Failed bool
-	Nodes  []string      // the nodes at fault, or those that passed
-	Values []event.Field // for the text in the pack
+	Nodes  []string            // the nodes at fault, or those that passed
+	Values []event.Field       // for the text in the pack
+	Lists  map[string][]string // the nodes behind the values on which steps are run
 	Cited  []Citation
 	// Mentions are the names, IDs and hosts by which a log line would refer to the subject.
 	Mentions []string
@@ -188,7 +189,7 @@ func (o *Outcome) Fact() *event.Match {
 		values.Text += v.Key + "=" + v.Value + " "
 	}
 	return &event.Match{
-		Signature: "fact:" + string(o.Check), Node: o.Nodes[0], Captures: o.Values, Count: 1,
+		Signature: "fact:" + string(o.Check), Node: o.Nodes[0], Captures: o.Values, Lists: o.Lists, Count: 1,
 		Because: []*event.Match{values},
 	}
 }

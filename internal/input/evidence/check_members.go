@@ -109,6 +109,7 @@ func (r *Report) checkLeader(list *MemberList) {
 		}
 	}
 	o := r.memberOutcome(NoLeader, list, voters...)
+	o.Lists = map[string][]string{"disconnected": disconnected}
 	o.fail("disconnected", textutil.And(disconnected), "voters", strconv.Itoa(len(voters)),
 		"needed", strconv.Itoa(len(voters)/2+1))
 	r.add(o)

@@ -104,6 +104,7 @@ func (r *Report) checkAllRoutersOffline() {
 	}
 	if a := r.State.anyOnline(list, list.Names); a.Truth == logic.No {
 		o := Outcome{Check: AllRoutersOffline, Nodes: list.Names, Mentions: list.Names, Cited: a.Cited}
+		o.Lists = map[string][]string{"routers": list.Names}
 		o.fail("routers", textutil.AndAtMost(list.Names, maxCitedNames, "others"))
 		r.add(o)
 	}

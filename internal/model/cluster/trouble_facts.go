@@ -39,7 +39,7 @@ func (r *roster) keptLeader(t *Trouble) bool {
 }
 
 // addFact adds the fact that reports t at a node. captures alternate between names and values.
-func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.Match, captures ...string) {
+func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.Match, captures ...string) *event.Match {
 	key := t.situation.name
 	if t.Subject != nil {
 		key += " " + t.Subject.Name
@@ -53,6 +53,19 @@ func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.M
 	fact := r.set.AddFact(name, at.name, t.From, fields, because...)
 	nodes.ExtendFact(fact, t.LastShown())
 	r.troubles[fact] = t
+	return fact
+}
+
+// groups are lists of members, by the name of their capture.
+type groups map[string][]*Status
+
+// addTo adds each group to a fact, both as a capture and as a list.
+func (g groups) addTo(fact *event.Match) {
+	fact.Lists = map[string][]string{}
+	for _, name := range textutil.SortedKeys(g) {
+		fact.Lists[name] = Names(g[name])
+		fact.Captures = append(fact.Captures, event.Field{Key: name, Value: textutil.And(fact.Lists[name])})
+	}
 }
 
 // reporterOf returns a member itself if its log was provided, and otherwise the member whose log shows its state.
@@ -152,10 +165,10 @@ func (r *roster) reportPartition(t *Trouble) {
 	}
 	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
 		leaderlessProofOf(t.Snapshot.At, t.Members...))
-	r.addFact(t, "partition", reporter, because,
-		"members", textutil.And(Names(t.Members)), "others", textutil.And(Names(t.Others)), "scope", scope,
+	fact := r.addFact(t, "partition", reporter, because, "scope", scope,
 		"leader", leader, "member", first.Name, "member-address", first.Address,
 		"peer", peer.Name, "address", peer.Address)
+	groups{"members": t.Members, "others": t.Others}.addTo(fact)
 }
 
 // reportLostQuorum adds the fact quorum-lost if voters that are known to be down are enough to explain the loss, and
@@ -184,9 +197,9 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	}
 	captures := []string{
 		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(t.Members)), "need", strconv.Itoa(Quorum(voters)),
-		"refused", strconv.Itoa(len(down)), "members", textutil.And(Names(t.Members)),
-		"unreachable", textutil.And(Names(unreachable)), "hung", textutil.And(Names(hung)),
+		"refused", strconv.Itoa(len(down)),
 	}
+	missing := groups{"members": t.Members, "unreachable": unreachable, "hung": hung}
 	if t.IsOneSided {
 		captures = append(captures, "one-sided", "yes")
 	}
@@ -195,24 +208,23 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	}
 	if len(down) >= need {
 		isStopped := func(st *Status) bool { return st.State == diagnosis.MemberStopped }
-		captures = append(captures, "start", textutil.And(Names(down[:need])),
-			"start-later", textutil.And(Names(down[need:])), "spare", textutil.And(Names(unreachable)))
+		missing["start"], missing["start-later"], missing["spare"] = down[:need], down[need:], unreachable
 		if len(generic.Filter(down, isStopped)) >= need {
 			captures = append(captures, "merely-stopped", "yes")
 		}
 	} else {
-		captures = append(captures, "start-first", textutil.And(Names(down)))
+		missing["start-first"] = down
 	}
 	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Witness), proofOf(t.Members...))
-	r.addFact(t, name, t.Witness.member, because, captures...)
+	missing.addTo(r.addFact(t, name, t.Witness.member, because, captures...))
 }
 
 func (r *roster) reportFailedElections(t *Trouble) {
 	voters := len(t.Snapshot.Voters())
 	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.candidates...), proofOf(t.Members...))
-	r.addFact(t, "elections-failed", t.Witness.member, because,
-		"voters", strconv.Itoa(voters), "need", strconv.Itoa(Quorum(voters)),
-		"away", textutil.And(Names(t.Members)), "candidates", textutil.And(Names(t.candidates)))
+	fact := r.addFact(t, "elections-failed", t.Witness.member, because,
+		"voters", strconv.Itoa(voters), "need", strconv.Itoa(Quorum(voters)))
+	groups{"away": t.Members, "candidates": t.candidates}.addTo(fact)
 }
 
 func (r *roster) reportAbsence(t *Trouble) {
@@ -222,14 +234,12 @@ func (r *roster) reportAbsence(t *Trouble) {
 		witness = st.failures[0].by
 	}
 	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
-	r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
+	unreachable := generic.Filter(t.Members, func(st *Status) bool { return !st.State.IsDown() })
+	fact := r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
 		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
 		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
-		"leader", yesOrNo(r.keptLeader(t)), "removed", yesOrNo(t.IsOver() && r.removalOf(st.member, t.Until) != nil),
-		"start", textutil.And(Names(down)),
-		"unreachable", textutil.And(Names(generic.Filter(t.Members, func(st *Status) bool {
-			return !st.State.IsDown()
-		}))))
+		"leader", yesOrNo(r.keptLeader(t)), "removed", yesOrNo(t.IsOver() && r.removalOf(st.member, t.Until) != nil))
+	groups{"start": down, "unreachable": unreachable}.addTo(fact)
 }
 
 func yesOrNo(b bool) string {

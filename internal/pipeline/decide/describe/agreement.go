@@ -21,9 +21,9 @@ var (
 )
 
 // agree puts the first sentence of a template in the plural, if its subject stands for several nodes.
-func agree(template string, value rules.ValueFunc) string {
+func agree(template string, lists rules.ListFunc) string {
 	m := leadingNodes.FindStringSubmatch(template)
-	if m == nil || !strings.Contains(value(m[1]), " and ") && !strings.Contains(value(m[1]), ", ") {
+	if m == nil || len(lists.Of(m[1])) < 2 {
 		return template
 	}
 	subject, predicate, _ := strings.Cut(m[0], "} ")

@@ -78,7 +78,8 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	d.Clues = append(d.Clues, e)
 
 	failure := strings.TrimPrefix(d.Headline, "Resolved: ")
-	cause := fillComplete(sig.Headline, func(string) string { return withKinds(c.Scope.Rules, c.Incident.CauseOn) })
+	cause := fillComplete(sig.Headline, func(string) string { return withKinds(c.Scope.Rules, c.Incident.CauseOn) },
+		func(string) []string { return c.Incident.CauseOn.Names() })
 	d.Headline = cmp.Or(cause, sig.Title) + "; " + diagnosis.LowerFirstWord(cmp.Or(failure, d.Title))
 	when := "as the failures began"
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {

@@ -35,10 +35,12 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	if summary != d.Summary {
-		d.Summary = upperKind(rules.Fill(agree(summary, value), value))
+		d.Summary = upperKind(rules.Fill(agree(summary, faultLists(c)), value))
 	}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
-	at := rules.LineContext{Inferred: inferredValues(c), Installation: installation, Shows: sharedCauses(c)}
+	at := rules.LineContext{
+		Inferred: inferredValues(c), Lists: faultLists(c), Installation: installation, Shows: sharedCauses(c),
+	}
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	}
@@ -69,16 +71,15 @@ func deferToError(d *diagnosis.Diagnosis, p *finding.Procedure, c *finding.Linke
 	}
 	edge := fault.Edges[i]
 	// The steps of an error are written from the side of the node that logs it.
-	sides := map[string]string{
-		".peer": value("others"), ".host": value("host"), ".name": value("host"), ".port": value("port"),
-	}
+	sides := map[string]string{".peer": "others", ".host": "host", ".name": "host", ".port": "port"}
 	if slices.Contains(fault.Place.Sorted(), edge.Target) {
-		sides[".at"], sides[".peer"], sides[".faulty-peer"] = value("others"), value("place"), value("place")
+		sides[".at"], sides[".peer"], sides[".faulty-peer"] = "others", "place", "place"
 	} else {
-		sides[".at"], sides[".unit"] = value("place"), value("unit")
+		sides[".at"], sides[".unit"] = "place", "unit"
 	}
 	p.Steps, p.At.Text = edge.Reason.Steps.Get(), edge.Line.Text
-	p.Value = func(name string) string { return sides[name] }
+	p.Value = func(name string) string { return value(sides[name]) }
+	p.At.Lists = func(name string) []string { return faultLists(c)(sides[name]) }
 	meaning := c.Scope.Rules.Describe(nil, edge.Reason, p.At, p.Value)
 	listCauses(d, meaning.Causes)
 	if !d.Past() {
@@ -116,7 +117,29 @@ func faultHeadline(c *finding.Linked) (string, rules.ValueFunc) {
 	text := c.Scope.Rules.FaultText(fault.ID)
 	values := faultValues(c)
 	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
-	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value), value
+	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value, faultLists(c)), value
+}
+
+// faultLists returns the lists that go with faultValues.
+func faultLists(c *finding.Linked) rules.ListFunc {
+	return func(name string) []string {
+		switch fault := c.Incident.Fault; name {
+		case "place", "subject", ".at":
+			if isPlaceUnnamed(c) {
+				return nil
+			}
+			return fault.Place.Names()
+		case "others", "other-nodes":
+			return fault.Others.Names()
+		}
+		return incidentNodes(c, name).Names()
+	}
+}
+
+// isPlaceUnnamed reports whether the fault of c is on the node of the only log, whose name is that of a file.
+func isPlaceUnnamed(c *finding.Linked) bool {
+	reason := c.Incident.Fault.Reason
+	return len(c.Scope.Nodes) == 1 && (reason == nil || reason.Owner == "self")
 }
 
 // failingAt returns some dials with their path ending at the first of the nodes that are at fault. A host that has run
@@ -141,7 +164,7 @@ func faultValues(c *finding.Linked) map[string]string {
 		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
 		"subject": withKinds(c.Scope.Rules, fault.Place), "other-nodes": withKinds(c.Scope.Rules, fault.Others),
 	}
-	if len(c.Scope.Nodes) == 1 && (fault.Reason == nil || fault.Reason.Owner == "self") { // its name is that of a file
+	if isPlaceUnnamed(c) {
 		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))
 		if c.Scope.Nodes[0].Kind == diagnosis.Client { // the inventory counts it as a tunneler
 			values["subject"] = "the client"

@@ -79,7 +79,8 @@ func headlineOf(c *finding.Linked, inc *finding.Incident) string {
 	other.Status = inc.Status
 	headline, _ := faultHeadline(&other)
 	if sig := c.Signature; headline == "" && sig != nil {
-		headline = fillComplete(pick(&other, sig.Headline, sig.ResolvedHeadline), incidentValues(&other))
+		template := pick(&other, sig.Headline, sig.ResolvedHeadline)
+		headline = fillComplete(template, incidentValues(&other), incidentLists(&other))
 	}
 	return headline
 }

@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -12,37 +11,21 @@ import (
 	"zlog/rules"
 )
 
-// addOtherNodes extends the headline and the procedure for one node to the others that still have the same fault of
-// their own. The steps have the values of the first node, so they cannot simply name all.
-func addOtherNodes(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
-	if c.Kind != finding.Rule || advice.Rule == nil || c.Past() || !c.Incident.Lead().Own {
-		return
+// otherNodes returns the nodes that still have the same fault of their own as the one that a diagnosis rule repairs.
+func otherNodes(c *finding.Linked) []string {
+	if c.Kind != finding.Rule || c.Past() || c.Incident == nil || !c.Incident.Lead().Own {
+		return nil
 	}
 	repairsOne := func(s rules.RemediationStep) bool { return s.RunOn == "{node}" && s.Purpose == diagnosis.ToRepair }
+	if !slices.ContainsFunc(c.Rule.Remedy.Get(), repairsOne) {
+		return nil
+	}
 	others := unrecoveredNodes(c)
-	first := c.Scope.Node(advice.Rule.Value("node"))
+	first := c.Scope.Node(c.Scope.Value("node", c.Best))
 	maps.DeleteFunc(others, func(name string, _ bool) bool { // two processes with the same ID are one controller
 		return name == first.Name || first.ID != "" && c.Scope.Node(name).ID == first.ID
 	})
-	if len(others) == 0 || !slices.ContainsFunc(advice.Rule.Steps, repairsOne) {
-		return
-	}
-	if template := cmp.Or(c.Best.Variant.Headline, c.Rule.Headline); isOnlyAboutNode(template) {
-		all := listNames(append([]string{first.Name}, textutil.SortedKeys(others)...))
-		d.Headline = strings.Replace(d.Headline, fillComplete(template, advice.Rule.Value),
-			fillComplete(template, func(string) string { return all }), 1)
-	}
-	advice.Rule.Steps = append(slices.Clone(advice.Rule.Steps), rules.RemediationStep{
-		Do: "Repeat these steps, because the same fault is logged there.", Purpose: diagnosis.ToRepair,
-		RunOn: "{other-nodes}",
-	})
-	value := advice.Rule.Value
-	advice.Rule.Value = func(name string) string {
-		if name == "other-nodes" {
-			return textutil.And(textutil.SortedKeys(others))
-		}
-		return value(name)
-	}
+	return textutil.SortedKeys(others)
 }
 
 // isOnlyAboutNode reports whether a headline begins with its node, and has no value that may differ on another.

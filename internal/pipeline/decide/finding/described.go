@@ -27,6 +27,8 @@ type Advice struct {
 	Cause   *Procedure       // of the line that produced the incident
 	Settled *Procedure       // of the cause that the output of the ziti CLI confirms
 
+	RepeatOn []string // the other nodes that need the steps of Rule
+
 	RulePrepares bool // Rule knows what must happen before Error can be corrected
 	IsNotice     bool // the line of a doubt says the same however long the log is
 	Retried      bool // a later line shows that the attempt of a doubt succeeded

@@ -52,7 +52,7 @@ func withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagn
 
 // withVersionCheck adds the upgrade for a bug that an unknown version probably has.
 func withVersionCheck(steps []diagnosis.Step, bug *rules.Bug) []diagnosis.Step {
-	upgrades := func(s diagnosis.Step) bool { return strings.HasPrefix(s.Do, "Upgrade") }
+	upgrades := func(s diagnosis.Step) bool { return s.Upgrades }
 	if len(bug.Fixed) == 0 || slices.ContainsFunc(steps, upgrades) {
 		return steps
 	}

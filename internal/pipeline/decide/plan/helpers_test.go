@@ -67,4 +67,4 @@ func instructions(steps []diagnosis.Step) string {
 	return show(each(steps, func(s diagnosis.Step) any { return s.Do })...)
 }
 
-func runOn(text string) diagnosis.RunOn { return rules.FillRunOn(text, nil) }
+func runOn(text string) diagnosis.RunOn { return rules.FillRunOn(text, nil, nil) }

@@ -27,6 +27,7 @@ var edits = []struct {
 }{
 	// Gather the steps. A later source knows more about the cause, so it replaces or precedes the earlier ones.
 	{(*draft).takeOwnSteps, gathered},
+	{(*draft).repeatOnOtherNodes, gathered},
 	{(*draft).addBugFix, gathered},
 	{(*draft).preferFault, gathered},
 	{(*draft).addErrorSteps, gathered},

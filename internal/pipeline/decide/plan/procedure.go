@@ -19,29 +19,47 @@ func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc 
 		return value
 	}
 	return func(name string) string {
-		if name == "stopped-voters" {
-			return eachOf(h.StoppedVoters(c.Nodes))
-		}
-		dot := strings.LastIndexByte(name, '.')
-		if v := value(name); v != "" || dot <= 0 {
+		if v := cmp.Or(value(name), eachOf(listedMembers(c, name, value))); v != "" {
 			return v
 		}
-		controller := value(name[:dot])
-		property := name[dot+1:]
-		switch {
+		switch controller, property := splitProperty(name, value); {
 		case controller == "":
 			return ""
 		case property == "earlier-writes":
 			return h.WritesBefore(controller, cmp.Or(h.JoinedAt(c.Nodes), c.From.Time))
-		case property == "other-foreign":
-			return eachOf(otherForeign(c, controller, value))
-		case property == "stopped-foreign":
-			isRunning := func(name string) bool { return h.Property(name, "stopped") == "" }
-			return eachOf(slices.DeleteFunc(otherForeign(c, controller, value), isRunning))
 		default:
 			return h.Property(controller, property)
 		}
 	}
+}
+
+// splitProperty divides a placeholder such as joiner.datadir into the value of joiner and "datadir".
+func splitProperty(name string, value rules.ValueFunc) (controller, property string) {
+	dot := strings.LastIndexByte(name, '.')
+	if dot <= 0 {
+		return "", ""
+	}
+	return value(name[:dot]), name[dot+1:]
+}
+
+// listedMembers returns the controllers that a placeholder lists, if the cluster's history supplies it.
+func listedMembers(c *finding.Linked, name string, value rules.ValueFunc) []string {
+	h := c.Scope.History
+	if h == nil {
+		return nil
+	}
+	if name == "stopped-voters" {
+		return h.StoppedVoters(c.Nodes)
+	}
+	switch controller, property := splitProperty(name, value); {
+	case controller == "":
+	case property == "other-foreign":
+		return otherForeign(c, controller, value)
+	case property == "stopped-foreign":
+		isRunning := func(name string) bool { return h.Property(name, "stopped") == "" }
+		return slices.DeleteFunc(otherForeign(c, controller, value), isRunning)
+	}
+	return nil
 }
 
 // eachOf names the hosts of a step that must be done on all of them.
@@ -73,6 +91,8 @@ func procedure(
 	if assumed.ID() != "" {
 		at.Installation = assumed.ID()
 	}
+	ofRule := at.Lists
+	at.Lists = func(name string) []string { return slices.Concat(ofRule.Of(name), listedMembers(c, name, value)) }
 	out := []diagnosis.Step{}
 	for _, st := range fitVersions(c.Scope.Rules.Steps(list, withClusterState(c, value), at), possibleVersions(c)) {
 		needed := true

@@ -61,7 +61,7 @@ func (d *draft) selectForResolved() {
 func (d *draft) checkForRecurrence() []diagnosis.Step {
 	steps := slices.DeleteFunc(slices.Clone(d.Remediation), withPurpose(diagnosis.ToRestore))
 	for _, st := range slices.Concat(steps[:min(1, len(steps))], d.checkOfCause()) {
-		if st.Purpose == diagnosis.ToCheck && st.Recipe == nil && !strings.HasPrefix(st.Do, "If ") {
+		if st.Purpose == diagnosis.ToCheck && st.Recipe == nil && !st.Conditional {
 			st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
 			return []diagnosis.Step{st}
 		}
@@ -75,11 +75,10 @@ func (d *draft) checkOfCause() []diagnosis.Step {
 	if m == nil || d.Advice.Fault != nil || len(m.Causes) == 0 || !m.Causes[0].Confirmed {
 		return nil
 	}
-	check := m.Causes[0].Check
-	if verb, _, _ := strings.Cut(check, " "); verb != "run" && verb != "compare" {
+	if !m.Causes[0].CheckIsInstruction() {
 		return nil
 	}
-	return []diagnosis.Step{{Do: check, Purpose: diagnosis.ToCheck}}
+	return []diagnosis.Step{{Do: m.Causes[0].Check, Purpose: diagnosis.ToCheck}}
 }
 
 // namesCause reports whether the answer says what was wrong, and not only what failed.
@@ -167,7 +166,9 @@ func (d *draft) recipeSteps(id string, values map[string]string) []diagnosis.Ste
 	if recipe == nil {
 		return nil
 	}
-	return set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, rules.LineContext{})
+	lists := map[string][]string{"place": d.Place, "named-hosts": d.Nodes}
+	at := rules.LineContext{Lists: func(name string) []string { return lists[name] }}
+	return set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, at)
 }
 
 // restoreConsequences puts first what restores the service after the ongoing consequences of an ongoing finding.

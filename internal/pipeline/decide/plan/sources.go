@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -28,6 +29,18 @@ func (d *draft) takeOwnSteps() {
 	case finding.Doubt:
 		d.replace(d.stepsOfDoubt())
 	}
+}
+
+// repeatOnOtherNodes extends the steps for one node to the others with its fault. The steps have the values of the
+// first node, so they cannot simply name all.
+func (d *draft) repeatOnOtherNodes() {
+	others := d.Advice.RepeatOn
+	if len(others) == 0 {
+		return
+	}
+	st := diagnosis.Step{Do: "Repeat these steps, because the same fault is logged there.", Purpose: diagnosis.ToRepair}
+	st.SetRunOn(diagnosis.RunOn{Place: textutil.And(others), Hosts: others})
+	d.Remediation = append(d.Remediation, st)
 }
 
 // preferFault replaces the lead's steps, which are about one connection, by those of the inferred fault.

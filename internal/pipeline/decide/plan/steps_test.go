@@ -50,7 +50,7 @@ func TestAdaptSteps(t *testing.T) {
 		{"an alternative loses only its command", commands(docker, wipe, step{Do: "Next."}), "[Wipe. Next.]"},
 		{"a procedure ends there", commands(docker, wipe, step{Impact: diagnosis.ImpactStop}), "[Wipe. (withheld)]"},
 		{"a recipe is withheld whole", commands(docker, step{Do: "Look.", Recipe: other}, stop, reset), "[Look. Reset. (withheld)]"},
-		{"with its introduction", commands(docker, step{Do: "Start over:"}, stop, reset), "[Start over. (withheld)]"},
+		{"with its introduction", commands(docker, step{Do: "Start over:", Introduces: true}, stop, reset), "[Start over. (withheld)]"},
 		{"the commands of one recipe on one host", commandsOnHost(step{RunOn: runOn("h"), Recipe: recipe}, []step{{Command: "a", RunOn: runOn("h, as root"), Recipe: recipe},
 			{Command: "b", RunOn: runOn("h2"), Recipe: recipe}, {Command: "c", RunOn: runOn("h"), Recipe: other}, {Command: "d", RunOn: runOn("h")}}), "a"},
 		{"a pointer passes on what its targets show", commands(docker+"; up@r1 0 version=v1.1.0", step{Command: pointer}), list(pointer + " --installation docker")},

@@ -47,7 +47,7 @@ func (d *draft) deferDestructiveSteps() {
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
-		if strings.HasPrefix(st.Do, "If ") {
+		if st.Conditional {
 			st.Do = "and " + diagnosis.LowerFirstWord(st.Do)
 		}
 		st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)

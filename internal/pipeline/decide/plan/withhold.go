@@ -1,9 +1,7 @@
 package plan
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -27,12 +25,8 @@ func withhold(before []diagnosis.Step, missing diagnosis.Step, home rules.Detect
 		for len(before) > 0 && before[len(before)-1].Recipe != nil && *before[len(before)-1].Recipe == *recipe {
 			before = before[:len(before)-1]
 		}
-		notice = diagnosis.Step{Do: cmp.Or(missing.Summary, recipe.Title), Purpose: missing.Purpose}
-		if last := len(before) - 1; last >= 0 && before[last].Command == "" && strings.HasSuffix(before[last].Do, ":") {
-			notice = before[last] // it introduces the recipe
-			before = before[:last]
-		}
-		notice.Do = textutil.AppendSentence(strings.TrimSuffix(notice.Do, ":"),
+		before, notice = diagnosis.SummarizeRecipe(before, missing)
+		notice.Do = textutil.AppendSentence(notice.Do,
 			"zlog has no complete procedure for this installation ("+home.ID()+
 				"). Follow OpenZiti's documentation: "+rules.DocumentationURL)
 	}
