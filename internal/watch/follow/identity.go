@@ -166,6 +166,7 @@ func (l *Ledger) assign(ds []diagnosis.Diagnosis) assignment {
 		}
 		x.Last, x.Newest, x.logTimeAtEnd = *lead, p.incident.Newest, p.incident.logTimeAtEnd
 	}
+	l.noteParts(a, ds)
 	l.carryOver(a, ds)
 	return a
 }
@@ -176,7 +177,9 @@ func (l *Ledger) carryOver(a assignment, ds []diagnosis.Diagnosis) {
 	for i := range ds {
 		ended, x := &ds[i], a.owner[&ds[i]]
 		for k := 0; x != nil && x.Open && k < len(ds); k++ {
-			if next := &ds[k]; a.owner[next] == nil && prolongs(ended, next) && !x.isOutgrownBy(next) {
+			next, tracked := &ds[k], a.owner[&ds[k]]
+			isUnreported := tracked == nil || tracked.partOf == x
+			if isUnreported && prolongs(ended, next) && !x.isOutgrownBy(next) {
 				former := l.add(ended.ID)
 				former.Last, former.Newest.Time = *ended, latestEvidenceTime(ended)
 				a.owner[ended], a.owner[next] = former, x

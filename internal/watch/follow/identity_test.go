@@ -45,6 +45,8 @@ func TestLedger_OneOutageIsOneAlert(t *testing.T) {
 	byName.Evidence = byID.Evidence
 	tail := over(first, 930)
 	tail.Evidence = []diagnosis.Evidence{{Time: tail.Last}}
+	whole, part := first, failing("b", "crm", 300)
+	whole.Last.Time = at(600)
 	const once, twice = "0s open a, 3s update a, 9s resolved a", "0s open a, 3s resolved a, 3s open b"
 	type all = [][]diagnosis.Diagnosis
 	for name, c := range map[string]struct {
@@ -55,6 +57,13 @@ func TestLedger_OneOutageIsOneAlert(t *testing.T) {
 		"the service's name is learned": {all{{byID}, {byName}, {byName}, {over(byName, 900)}}, once},
 		"another rule dates it later":   {all{{first}, {next}, {next}, {over(next, 1800)}}, once},
 		"another cause takes over":      {all{{first}, {ended, next}, {ended, next}, {ended, over(next, 1800)}}, once},
+		"a part is split off": {
+			all{{whole}, {whole, part}, {ended, over(part, 900)}, {ended, over(part, 900)}}, "0s open a, 6s resolved a",
+		},
+		"that part lasts longer": {
+			all{{whole}, {whole, part}, {ended, part}, {ended, over(part, 1800)}, {ended, over(part, 1800)}},
+			"0s open a, 6s update a, 9s resolved a",
+		},
 		"the last dials fail late":      {all{{first}, {ended}, {tail}}, "0s open a, 3s resolved a"},
 		"the service worked in between": {all{{first}, {over(first, 600), next}}, twice},
 		"another service fails next":    {all{{first}, {ended, failing("b", "wiki", 900)}}, twice},

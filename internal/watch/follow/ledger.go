@@ -77,6 +77,7 @@ type Incident struct {
 	// Affected has all that the events since its opening have named as affected, which Last may no longer list.
 	Affected []string `json:"affected,omitempty"`
 
+	partOf       *Incident // the open incident that reports its failures; see noteParts
 	missingSince time.Time
 	logTimeAtEnd time.Time // how far the newest log had got when the incident was resolved
 }
@@ -155,7 +156,7 @@ func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver
 	newest := latestEvidenceTime(d)
 	isNews := !isOver || l.reportedUntil.IsZero() || later(d.Last.Time, d.Until.Time).After(l.reportedUntil)
 	switch {
-	case isExplained:
+	case isExplained, x != nil && x.partOf != nil:
 		return nil
 	case x == nil:
 		x = l.add(d.ID)
