@@ -226,3 +226,18 @@ works-again/dead-connection:
       - 09:10 tunneler-runs
   with: [client-dial-unanswered over 09:00-09:06:12]
   without: [client-dial-unanswered ongoing 09:00-]
+
+# The router is back, but the hosting tunneler is still backing off, so the service has no terminator.
+still-failing/host-backs-off:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:01..09:20 dial-fails wiki service_id-wiki_has_no_online_terminators_for_instanceId]
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er2
+      - 07:00 terminator-created er2 wiki
+      - 09:00 router-disconnected er2
+      - 09:20:15 router-accepted er2
+      - 09:20:45 controller-runs
+    db1: [07:00 tunneler-starts db1 er2, 07:00 hosts wiki, 09:00 edge-lost er2, 09:01..09:20 edge-fails er2 -110/connection_timed_out]
+  with: [dial-egress-offline ongoing 09:00- (asks for a log), '> client-edge-router-unreachable ongoing 09:01-', '> client-edge-router-lost unknown 09:00-']
+  without: [dial-egress-offline unknown 09:00- (asks for a log), '> client-edge-router-unreachable unknown 09:01-', '> client-edge-router-lost unknown 09:00-']

@@ -177,3 +177,17 @@ intercepts-overlap:
     web1: [07:00 tunneler-starts web1 er1, 07:00 hosts wiki, 09:20 tunneler-runs]
   with: [dial-intercepts-overlap ongoing 09:00-]
   without: [dial-nobody-hosts ongoing 09:01- (asks for a log)]
+
+# The host's router is restarted 20 minutes into the outage, which changes neither the cause nor the status.
+host-lost-access/futile-restart:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:01..09:19/2m no-terminator wiki, 09:20:02 no-terminator wiki]
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er2
+      - 07:00 terminator-created er2 wiki
+      - 09:20 router-disconnected er2
+      - 09:20:04 router-accepted er2
+    db1: [07:00 tunneler-starts db1 er2, 07:00 hosts wiki, 07:00 service-added wiki, 09:00 service-removed wiki]
+  with: [dial-host-barred ongoing 09:00-]
+  without: [dial-nobody-hosts ongoing 09:01-]

@@ -49,7 +49,7 @@ func (n *Network) shutdownBefore(d *Dial, l *processLog) *event.Match {
 		return nil
 	}
 	for _, m := range []*event.Match{p.Process.Shutdown, p.Line} {
-		if m != nil && n.logOf(m) != nil && n.stillApplies(d, m) {
+		if m != nil && n.logOf(m) != nil && n.stillApplies(d, m) && !n.mayBeFutileRestart(d, m) {
 			return m
 		}
 	}
@@ -72,8 +72,27 @@ func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
 		if last.State != connection.Down || last.Until.IsZero() && !n.stillApplies(d, last.Match) {
 			return nil
 		}
+		// A new process that fails to connect may have the fault of its predecessor.
+		wasConnected := !slices.Contains(last.Attempts, last.Match)
+		if wasConnected && n.mayBeFutileRestart(d, last.Match) {
+			return nil
+		}
 	}
 	return last
+}
+
+// mayBeFutileRestart reports whether a shutdown or a disconnect came only in the last minute of the failures of d,
+// whose service had had no terminator for minutes. It is then no origin: operators restart things during an outage.
+func (n *Network) mayBeFutileRestart(d *Dial, m *event.Match) bool {
+	if d.Why != "nobody-hosts" || len(d.decisive) == 0 || m == nil {
+		return false
+	}
+	first, last, l := d.decisive[0], d.lastFailure(), n.logOf(m)
+	if l == nil || !first.isComparableWith(l) || !last.isComparableWith(l) {
+		return false
+	}
+	at := n.timeOf(m)
+	return at.Sub(first.firstTime()) > health.LateFailure && last.lastTime().Sub(at) < event.Nearby
 }
 
 // dialed reports whether l is the log of a client that dialed the service.

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
 
@@ -104,10 +105,22 @@ func (n *Network) nextRepair(service, reason string, e *health.Outage) (at time.
 	if isServiceWide(reason) {
 		at = e.NextRepair(n.hostedAt[service])
 	}
-	if reason == "router-gone" {
+	if reason == "router-gone" && !n.awaitsHost(service, e) {
 		at = firstKnown(at, n.routerReturn(e.From, e.Last))
 	}
 	return at
+}
+
+// awaitsHost reports whether a host of a service lost an edge router during e, and its log ends without a reconnect.
+// The terminators went with that connection, so the return of the router does not bring them back.
+func (n *Network) awaitsHost(service string, e *health.Outage) bool {
+	isStillDown := func(s *health.Span) bool {
+		return s.State == connection.Down && s.Until.IsZero() && e.From.Sub(s.Last) <= propagationDelay
+	}
+	return slices.ContainsFunc(n.hostLogs(service), func(host *processLog) bool {
+		edges := n.around.Connections[host.node.Name].At(e.Last).OfKind(diagnosis.EdgeRouter)
+		return slices.ContainsFunc(edges, isStillDown)
+	})
 }
 
 // RouteSuccesses returns the times, in order, at which the route of some failed dials worked or got the terminator that
