@@ -168,3 +168,33 @@ members-cannot-run:
   recording: e2e/testdata/causes/invalid-config
   with: [config-malformed ongoing 22:00:01-, '> quorum-loss ongoing 22:03:01-']
   without: [quorum-loss ongoing 22:03:01-, config-malformed ongoing 22:00:02-]
+
+# A router is restarted half an hour into its outage.
+exits-for-outage:
+  logs:
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er1
+      - 07:00 terminator-created er1 wiki
+      - 09:00 router-disconnected er1
+      - 09:01..09:31 circuit-fails wiki
+    er1: [09:30 router-starts-alone er1 7, 09:30:30 router-finds-no-controller er1, 09:30:33 router-starts-alone er1 8]
+  with: [dial-egress-offline ongoing 09:00-, '> service-ended-with-error over 09:30:30-09:30:33']
+  without: [dial-egress-offline ongoing 09:00-, service-ended-with-error over 09:30:30-09:30:33]
+
+just-stopped:
+  logs:
+    batch: [09:00..09:15/20s sdk-edge-fails er1]
+    ctrl1: [07:00 controller-starts ctrl1, 07:00 router-accepted er1, 07:01..09:14 controller-runs, 09:15 router-disconnected er1]
+    er1: [07:00 router-starts er1, 09:15 router-stops]
+  with: [sdk-edge-router-unreachable ongoing 09:00-, dial-router-disconnected ongoing 09:15-]
+  without: [dial-router-disconnected ongoing 09:00-, '> sdk-edge-router-unreachable ongoing 09:00-']
+
+# The Go SDK reports the unreachable router in other words than the lead does.
+entity-or-onset/second-sdk:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:20/20s edge-fails er1 -110/connection_timed_out, 09:21 edge-back, 10:00 tunneler-runs]
+    batch: [09:01..09:20/30s sdk-edge-fails er1, 09:01..09:20/30s tunnel-lacks-router wiki, 09:22..10:00 tunnel-works wiki]
+    gw2: [07:00 tunneler-starts gw2 er2, 07:00:01 hosts wiki, 08:50..08:59 dial-arrives wiki, 09:22..10:00 dial-arrives wiki]
+  with: [client-edge-router-unreachable over 09:00-09:21, '> sdk-edge-router-unreachable over 09:01-09:20', '> tunnel-dial-failed over 09:01-09:20']
+  without: [sdk-edge-router-unreachable over 09:01-09:20, client-edge-router-unreachable over 09:00-09:21, '> tunnel-dial-failed over 09:01-09:20']

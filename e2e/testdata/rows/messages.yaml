@@ -32,6 +32,10 @@ killed-and-restarted: |
 router-starts: |
   {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8"}
   {"level":"info","msg":"successfully connected to controller"}
+router-finds-no-controller: |
+  $TIME $1 ziti[7]: {"level":"fatal","msg":"unable to connect to any controllers before timeout","time":"$TIME"}
+  $TIME $1 systemd[1]: ziti-router.service: Main process exited, code=exited, status=1/FAILURE
+router-starts-alone: '$TIME $1 ziti[$2]: {"level":"info","msg":"starting ziti router","routerId":"$1","version":"v1.6.8","time":"$TIME"}'
 router-stops: '{"level":"info","msg":"shutting down ziti router"}'
 router-runs: '{"level":"info","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","msg":"link already known","routerId":"er9"}'
 control-lost: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"rx error. closed peer and starting reconnection process","error":"EOF"}'
@@ -49,6 +53,8 @@ router-disk-full: '{"level":"error","func":"github.com/openziti/ziti/router.(*Ro
 
 # Clients that use the Go SDK
 tunnel-works: '{"level":"info","msg":"tunnel started","circuitId":"c$N","dst-local":"zitiConn connId=7 svcId=$1 sourceIdentity="}'
+sdk-edge-fails: '{"level":"error","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","router":"$1","msg":"dial tcp 192.0.2.8:3022: i/o timeout"}'
+tunnel-lacks-router: '{"level":"error","file":"github.com/openziti/ziti/tunnel/tunnel.go:49","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (no edge routers connected in time)"}'
 tunnel-fails: '{"level":"error","msg":"tunnel failed","service":"$1","error":"unable to dial service ''$1'' (dial failed: service id-$1 has no terminators)"}'
 
 # ziti-edge-tunnel

@@ -2,12 +2,14 @@ package link
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // causesLoop holds if effect reports some restart loops, and the signature cause says why the processes of each exit.
@@ -41,4 +43,17 @@ func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process
 		}
 	}
 	return loops
+}
+
+// exitedAtLayer reports whether a node logged, at about a time, the fatal failure of an operation at a layer. That line
+// may belong to no candidate, since one such exit is routine.
+func exitedAtLayer(s *finding.Scope, node string, at time.Time, layer rules.Layer) bool {
+	isExit := func(m *event.Match) bool {
+		return m.Node == node && m.Level >= event.LevelFatal && m.At.Sub(at).Abs() <= event.Simultaneous
+	}
+	return slices.ContainsFunc(s.IDs(), func(id string) bool {
+		sig := s.Rules.Signature(id)
+		mayExit := sig != nil && sig.Severity == diagnosis.Critical
+		return mayExit && s.Rules.LayerOf(sig) == layer && slices.ContainsFunc(s.Of(id), isExit)
+	})
 }
