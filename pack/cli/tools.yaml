@@ -164,7 +164,7 @@ signatures:
         warning: this overwrites any existing file at that path, so back it up first.
 
   - id: create-config-options-clash
-    title: Router config options conflict or are invalid
+    title: Router config options are conflicting or invalid
     category: commands
     severity: warning
     program: cli

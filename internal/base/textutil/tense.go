@@ -1,8 +1,25 @@
 package textutil
 
 import (
+	"regexp"
 	"slices"
 	"strings"
+)
+
+// pastFrame introduces a text whose verbs cannot be changed safely.
+const pastFrame = "At the time: "
+
+var (
+	// proseWord matches a word with the space after it. Quoted text is part of one word, so that it never changes.
+	proseWord = regexp.MustCompile("(?:\"[^\"]*\"|`[^`]*`|\\([^)]*\\)|\\S)+\\s*")
+	// stillTrue matches a sentence about the logs themselves, a requirement, or the time since the incident.
+	stillTrue = regexp.MustCompile(
+		`^The (error|message) |\b(requires|must|since|now|shows?|says?|means|suggests|recovered)\b`)
+
+	irregularPast = strings.Fields("was were had could Could did became began fell found gave got kept left lost made " +
+		"met ran saw sent shut took went wrote")
+	determiners      = strings.Fields("a an the every each its their no new of")
+	beforeInfinitive = strings.Fields("not to may must can cannot could will would")
 )
 
 var pastAuxiliaries = map[string]string{
@@ -14,16 +31,117 @@ var conjunctions = []string{
 	"after", "and", "because", "before", "but", "if", "or", "so", "that", "until", "when", "which", "while",
 }
 
-// PastTense returns a title with its auxiliary verb in the past tense. The error after a colon stays as it is. So does
-// a title with a conjunction, which may have a second verb that would no longer agree.
+// PastTense returns a title in the past tense, or unchanged if it has a verb that cannot be changed safely.
 func PastTense(title string) string {
-	clause, _, _ := strings.Cut(title, ": ")
-	words := strings.Split(clause, " ")
-	i := slices.IndexFunc(words, func(w string) bool { return pastAuxiliaries[w] != "" })
-	if i < 0 || strings.ContainsAny(clause, `",;`) ||
-		slices.ContainsFunc(words, func(w string) bool { return slices.Contains(conjunctions, w) }) {
-		return title
+	past, ok := pastSentence(splitClauses(proseWord.FindAllString(title, -1)))
+	if ok && !stillTrue.MatchString(title) {
+		return past
 	}
-	words[i] = pastAuxiliaries[words[i]]
-	return strings.Join(words, " ") + title[len(clause):]
+	return title
+}
+
+// Retell makes a text about a fault fit one that is over. The first sentence states the fault. The others describe the
+// product, and stay as they are unless they say what cannot be done.
+func Retell(text string) string {
+	var out strings.Builder
+	for words := proseWord.FindAllString(text, -1); len(words) > 0; {
+		n := 1 + slices.IndexFunc(words, func(w string) bool { return strings.HasSuffix(w, ". ") })
+		if n == 0 {
+			n = len(words)
+		}
+		sentence, isFirst := strings.Join(words[:n], ""), out.Len() == 0
+		if (isFirst || strings.Contains(sentence, " cannot ")) && !stillTrue.MatchString(sentence) {
+			clauses := splitClauses(words[:n])
+			if past, ok := pastSentence(clauses); ok {
+				sentence = past
+			} else if isFirst && isPresent(clauses) {
+				return pastFrame + text
+			}
+		}
+		out.WriteString(sentence)
+		words = words[n:]
+	}
+	return out.String()
+}
+
+// RetellAfter is Retell for a text that continues a paragraph, which needs only one frame.
+func RetellAfter(paragraph, text string) string {
+	if strings.Contains(paragraph, pastFrame) {
+		return strings.TrimPrefix(Retell(text), pastFrame)
+	}
+	return Retell(text)
+}
+
+// isPresent reports whether a sentence begins with an auxiliary verb in the present tense, or has a word that may be
+// another such verb, and none in the past tense.
+func isPresent(clauses [][]string) bool {
+	isAuxiliary := func(w string) bool { return pastAuxiliaries[bareWord(w)] != "" }
+	if slices.ContainsFunc(clauses, isPast) {
+		return !isPast(clauses[0]) && slices.ContainsFunc(clauses[0], isAuxiliary)
+	}
+	return slices.ContainsFunc(slices.Concat(clauses...), func(w string) bool {
+		return isAuxiliary(w) || strings.HasSuffix(bareWord(w), "s")
+	})
+}
+
+// bareWord returns a match of proseWord without its punctuation.
+func bareWord(w string) string { return strings.TrimRight(w, " \n.,;:") }
+
+// splitClauses splits a sentence before each conjunction. Without a comma, "and" and "or" begin a clause only before a
+// word that may be a verb in the present tense.
+func splitClauses(words []string) (clauses [][]string) {
+	start := 0
+	for i := 1; i < len(words)-1; i++ {
+		w, before := bareWord(words[i]), words[i-1]
+		joinsNouns := (w == "and" || w == "or") && !strings.HasSuffix(before, ", ") &&
+			!strings.HasSuffix(bareWord(words[i+1]), "s")
+		if slices.Contains(conjunctions, w) && !joinsNouns || strings.HasSuffix(before, "; ") {
+			clauses, start = append(clauses, words[start:i]), i
+		}
+		// An error or a comparison with the general case keeps its tense, so it counts as one word.
+		if strings.HasSuffix(before, ": ") || w == "as" && strings.HasSuffix(before, ", ") {
+			return append(clauses, slices.Concat(words[start:i], []string{strings.Join(words[i:], "")}))
+		}
+	}
+	return append(clauses, words[start:])
+}
+
+// pastSentence joins clauses with their auxiliary verbs in the past tense. It fails if one has another verb in the
+// present tense. A relative clause agrees with either tense.
+func pastSentence(clauses [][]string) (string, bool) {
+	var out []string
+	for _, clause := range clauses {
+		if len(clause) == 0 || clause[0] == "that " || clause[0] == "which " {
+			out = append(out, clause...)
+			continue
+		}
+		clause = slices.Clone(clause)
+		for i := range clause {
+			w := bareWord(clause[i])
+			isInfinitive := i > 0 && slices.Contains(beforeInfinitive, bareWord(clause[i-1]))
+			if past := pastAuxiliaries[w]; past != "" && !isInfinitive {
+				clause[i] = past + clause[i][len(w):]
+			}
+		}
+		if !isPast(clause) {
+			return "", false
+		}
+		out = append(out, clause...)
+	}
+	return strings.Join(out, ""), true
+}
+
+// isPast reports whether the first recognizable verb of a clause is in the past tense.
+func isPast(clause []string) bool {
+	for i := range clause {
+		w, _, _ := strings.Cut(bareWord(clause[i]), " ")
+		isAdjective := i == 0 || slices.Contains(determiners, strings.ToLower(bareWord(clause[i-1])))
+		switch {
+		case pastAuxiliaries[w] != "":
+			return false
+		case slices.Contains(irregularPast, w), strings.HasSuffix(w, "ed") && !isAdjective:
+			return true
+		}
+	}
+	return false
 }
