@@ -23,6 +23,7 @@ var raftCases = map[string]string{
 	"moved-and-added":         "",
 	"not-listening":           "advertise-address-changed ongoing",
 	"partition":               "network-partition ongoing",
+	"leader-cut-off":          "network-partition over",
 	"partial-cut":             "asymmetric-network-partition ongoing",
 	"dead-voter-then-stop":    "quorum-loss ongoing",
 	"only-voter-stopped":      "quorum-loss over",
@@ -231,5 +232,14 @@ func TestCluster_MemberThatAnotherLeaderRemovedIsNoSecondCluster(t *testing.T) {
 	}
 	if r := diagnoseFiles(t, logs); slices.Contains(findingIDs(r), twoBootstraps) {
 		t.Error(describeDecision(r))
+	}
+}
+
+// The former leader becomes a follower, so its log never shows that the non-voter can be reached again.
+func TestCluster_CutOffLeaderBlamesNoNonVoter(t *testing.T) {
+	t.Parallel()
+	got := incidentsOf(diagnoseJSON(t, "", raftCase("leader-cut-off", "ctrl1")...))
+	if want := "quorum-loss over"; got != want {
+		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -218,6 +218,10 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 		isCutOff := !st.MayVote() && slices.ContainsFunc(st.failures, func(f *failure) bool {
 			return f.isSilence() && !s.Find(f.by.name).Leaderless // in 2.1, a member that is cut off dials them all
 		})
+		// A leader that is cut off loses its non-voters too, and as a follower it never dials them again.
+		if !st.MayVote() && st.State == diagnosis.MemberSilent && !s.HasLeader() {
+			return false
+		}
 		_, isMissed := covering(st.member.absences, s.At)
 		return st.State.IsAway() && st.State != diagnosis.MemberStalled && isMissed || isCutOff
 	})
