@@ -29,6 +29,19 @@ func TestReport_HostOfInnerErrorIsRedacted(t *testing.T) {
 	}
 }
 
+func TestReport_HostInReplacedFieldIsRedacted(t *testing.T) {
+	t.Parallel()
+	for field, host := range map[string]string{
+		`"endpoint":"tls:secretbox:6262"`: "secretbox", `"detail":"dial tcp quillbox:6262"`: "quillbox",
+	} {
+		line := "{" + field + "," + goLine("08:00:00", "error", "unable to connect controller")[1:]
+		_, out, errOut := runZlog(t, line, "report", "-o", "json")
+		if !strings.Contains(out, "nc -vz") || strings.Contains(out, host) {
+			t.Errorf("%s: want a test of the port without the host, got %s%s", field, out, errOut)
+		}
+	}
+}
+
 func TestUnknownError_NamesItsErrno(t *testing.T) {
 	t.Parallel()
 	if got := builtInPack(t).ErrnoIn("cannot sweep the spool: err = -104"); !strings.Contains(got, "ECONNRESET") {

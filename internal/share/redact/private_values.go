@@ -63,15 +63,20 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	return r.appendName(dst, c, v)
 }
 
-// learnHostOf learns the host of a URL that is replaced as a whole, because a finding may name that host alone. The
-// URL may no longer parse: in https://secrets:1280, the port has been taken for a secret.
+// beforeHost has what precedes the host in a URL, a transport address or a network error.
+var beforeHost = []string{"://", "tls:", "tcp:", "udp:", "dial tcp ", "dial udp "}
+
+// learnHostOf learns the host in a value that is replaced as a whole, because a finding may name that host alone. The
+// address may no longer parse: in tls:secrets:6262, the port has been taken for a secret.
 func (r *Redactor) learnHostOf(v string) {
-	_, host, _ := strings.Cut(v, "://")
-	if end := strings.IndexAny(host, ":/?"); end >= 0 {
-		host = host[:end]
-	}
-	if couldBeNodeName(host) && !r.isAllowedHost(host) {
-		r.addKnownValue(Host, host)
+	for _, prefix := range beforeHost {
+		_, host, _ := strings.Cut(v, prefix)
+		if end := strings.IndexAny(host, ":/?"); end >= 0 {
+			host = host[:end]
+		}
+		if couldBeNodeName(host) && !isDigits(strings.ReplaceAll(host, ".", "")) && !r.isAllowedHost(host) {
+			r.addKnownValue(Host, host)
+		}
 	}
 }
 
