@@ -226,7 +226,9 @@ signatures:
       - cause: This router was enrolled under a new ID, and its peers still dial the old ID.
         check: '`ziti fabric list routers` shows the old router as offline.'
     steps:
-      - check: Look for duplicate addresses in the Listeners column.
+      - check: >-
+          Find the address of {dialedRouterId|the intended router} in the Listeners column, and check whether another
+          router has it too.
         command: ziti fabric list routers 'limit none'
       - repair: If an offline router with the same address has been decommissioned, delete it.
         command: ziti edge delete edge-router {.old-router-id|the ID of the old router}
@@ -235,10 +237,10 @@ signatures:
           will go down.
         risky: true
       - repair: >-
-          If both routers are in use, set `link.listeners.advertise` to an address and port that reach only that router,
-          then restart it.
+          If both routers are in use, correct the DNS record or the port forwarding of that address, or change
+          `link.listeners.advertise` and restart the router.
         command: '@restart ziti-router'
-        run-on: one of the two routers
+        run-on: '{dialedRouterId|the intended router}'
         warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
     see-also: The dialing router logs `error dialing link` with `EOF`.
 

@@ -198,3 +198,12 @@ entity-or-onset/second-sdk:
     gw2: [07:00 tunneler-starts gw2 er2, 07:00:01 hosts wiki, 08:50..08:59 dial-arrives wiki, 09:22..10:00 dial-arrives wiki]
   with: [client-edge-router-unreachable over 09:00-09:21, '> sdk-edge-router-unreachable over 09:01-09:20', '> tunnel-dial-failed over 09:01-09:20']
   without: [sdk-edge-router-unreachable over 09:01-09:20, client-edge-router-unreachable over 09:00-09:21, '> tunnel-dial-failed over 09:01-09:20']
+
+# er2 is the only way from er1 to er3, and nobody dials in the first five minutes.
+fits/no-path:
+  logs:
+    ctrl1: [07:00 controller-starts ctrl1, 07:00 router-accepted er2, 07:01..09:30 controller-runs, 09:00 router-disconnected er2]
+    er1: [07:00 router-starts er1, 09:00..09:30 link-fails er2 i/o_timeout]
+    anna: [07:00 tunneler-starts anna er1, 09:05..09:30 dial-fails wiki can't_route_from_er1_->_er3]
+  with: [dial-router-disconnected ongoing 09:00-, '> dial-no-path ongoing 09:05-', '> link-dial-fails ongoing 09:00-']
+  without: [dial-no-path ongoing 09:05-, dial-router-disconnected ongoing 09:00-, '> link-dial-fails ongoing 09:00-']

@@ -46,6 +46,8 @@ control-back: |
   {"level":"info","msg":"received server hello, replying"}
 link-fails: '{"level":"error","msg":"error dialing link","key":"default->tls:$1->default","linkId":"l$1","error":"error dialing outgoing link [l/l$1@2]: error dialing link [l/l$1] (dial tcp 198.51.100.2:6000: $2)"}'
 link-error: '{"level":"error","msg":"error dialing link","key":"default->tls:$1->default","linkId":"l$1","error":"error dialing link [l/l$1] ($2)"}'
+link-misdirected: '{"level":"error","msg":"router id mismatch on incoming link dial, dropping link connection","routerId":"$1","dialedRouterId":"$2"}'
+link-unverified: '{"level":"error","msg":"unable to verify link l1, no controller available"}'
 link-back: '{"level":"info","msg":"link registered","dest":"$1","newLinkId":"l$1","newLinkIteration":"$N"}'
 router-dial-fails: '{"level":"warning","msg":"failed to dial fabric","connId":"$N","error":"$1"}'
 session-rejected: '{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).handleAccept","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]"}'

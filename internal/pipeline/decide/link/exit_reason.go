@@ -2,6 +2,7 @@ package link
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -48,12 +49,16 @@ func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process
 // exitedAtLayer reports whether a node logged, at about a time, the fatal failure of an operation at a layer. That line
 // may belong to no candidate, since one such exit is routine.
 func exitedAtLayer(s *finding.Scope, node string, at time.Time, layer rules.Layer) bool {
-	isExit := func(m *event.Match) bool {
-		return m.Node == node && m.Level >= event.LevelFatal && m.At.Sub(at).Abs() <= event.Simultaneous
-	}
+	isExit := func(m *event.Match) bool { return m.Node == node && m.Level >= event.LevelFatal }
 	return slices.ContainsFunc(s.IDs(), func(id string) bool {
 		sig := s.Rules.Signature(id)
-		mayExit := sig != nil && sig.Severity == diagnosis.Critical
-		return mayExit && s.Rules.LayerOf(sig) == layer && slices.ContainsFunc(s.Of(id), isExit)
+		if sig == nil || sig.Severity != diagnosis.Critical || s.Rules.LayerOf(sig) != layer {
+			return false
+		}
+		lines := s.Of(id)
+		index := func(offset time.Duration) int {
+			return sort.Search(len(lines), func(i int) bool { return lines[i].At.Sub(at) > offset })
+		}
+		return slices.ContainsFunc(lines[index(-event.Simultaneous):index(event.Simultaneous)], isExit)
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/solve"
 )
 
 func minute(s string) time.Time {
@@ -41,7 +42,7 @@ func parseFailures(text string) []*finding.Failure {
 		observer, target, _ := strings.Cut(words[3], ">")
 		c := &finding.Linked{}
 		c.Kind, c.Signature = finding.Signature, &rules.Signature{Layer: rules.Layer(words[1])}
-		c.ID, c.Severity, c.Scope = words[0], diagnosis.Error, &finding.Scope{}
+		c.ID, c.Severity, c.Scope = words[0], diagnosis.Error, &finding.Scope{Logs: &solve.Logs{}}
 		f := &finding.Failure{
 			Of: c, Layer: rules.Layer(words[1]), Start: minute(from), Last: minute(to),
 			Observers: entities(observer), Targets: entities(target), Lines: []*event.Match{{At: minute(from)}},
