@@ -239,7 +239,7 @@ signatures:
         if: {text: [terminatorStrategy with name … not found]}
     steps:
       - check: Check the service's Terminator Strategy column.
-        command: ziti edge list services 'name="{.service}"'
+        command: ziti edge list services 'name="{.service}" or id="{.service}"'
       - repair: >-
           If it is not smartrouting, weighted, random or sticky, reset it to the default, which can change the host that
           clients reach.

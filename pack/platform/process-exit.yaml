@@ -51,7 +51,14 @@ signatures:
     causes:
       - The process hit a bug, which may be fixed in a later version.
     steps:
-      - {recipe: recipe-after-crash, with: {function: "{crash.called}"}}
+      - restore: Check whether the process has restarted, and start it if not.
+        command: systemctl status 'ziti*'
+        run-on: '{.at|the affected host}'
+        for: stopped
+      - investigate: >-
+          Search the ziti-sdk-c and ziti-tunnel-sdk-c issues for {crash.called|the first function in the stack trace}.
+          If there is none, open one with the full stack trace.
+      - prevent: If the crash recurs, upgrade to the latest version.
     samples:
       match:
         - |-

@@ -47,6 +47,9 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bapi session\. service (?P<service>[^"(]*[^"(\s])'
     - '\bconfig (?:of type \S+|data) for service (?P<service>[^\s":]+)(?: type |[":]|$)'
     - '\bfailed for service (?P<service>[^,]+), intercepting '
+    - '\b(?:terminator for|may not be used for|connect hosted|unable to host) service (?P<service>[^\s":\]]+)'
+    - '\bservice (?P<service>[^\s"''\]]+) not found'
+    - '\bservice "(?P<service>[^"]+)" didn''t complete'
     - '\b(?:open|stat|mkdir|unlink|exec) (?P<path>/[^\s:]+): '
     - '\b(?:open|stat|mkdir|unlink|exec) (?P<file>/[^\s:]+): '
 
