@@ -43,8 +43,7 @@ signatures:
     retried: {}
     meaning: >-
       There was no alternate path for the circuit, or a router did not accept the new route. After `error rerouting
-      circuit, removing`, or `error re-routing circuit` on attempt 1, the client must reconnect. Other reroute errors
-      are retried.
+      circuit, removing`, or `error re-routing circuit` on attempt 1, the client must reconnect.
     causes:
       - cause: The only link or transit router on the path went down.
         check: run `ziti fabric list links`.
@@ -91,11 +90,11 @@ signatures:
       - cause: The controller was removed from the cluster.
         check: run `ziti fabric list controllers`.
     steps:
-      - check: Check whether the router is connected to the controller in `ctrlId`.
+      - check: Check whether the router is connected to {ctrlId|each controller}.
         command: ziti fabric inspect connected-routers
-      - repair: If that controller is down and has not been removed from the cluster, start it.
+      - repair: If a controller is down and has not been removed from the cluster, start it.
         command: '@start ziti-controller'
-        run-on: that controller's host
+        run-on: the controller's host
         for: stopped
 
   - id: tunnelled-data-cannot-be-decrypted

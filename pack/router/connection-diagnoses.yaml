@@ -50,7 +50,9 @@ diagnoses:
     summary: '{node} rejected router {unknown.router}, whose ID or certificate it does not have on record.'
     causes:
       - id: rejected-by-controller
-        if: {text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']}
+        if:
+          text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']
+          not-text: ['ctrl (x509:'] # the router's own error
       - cause: The router was deleted or recreated, or its certificate was replaced.
         check: its ID is not listed, or has a different fingerprint.
         if: {not-text: [unknown authority]}

@@ -186,7 +186,7 @@ signatures:
 
   - id: saved-controller-list-unusable
     aliases: [router-side-endpoints-file]
-    title: Router cannot read its controller endpoints file
+    title: Router cannot use its controller endpoints file
     category: routers
     severity: warning
     program: router
@@ -205,10 +205,16 @@ signatures:
     causes:
       - cause: The file is empty or truncated, for example because the disk filled up.
         check: inspect the file named in `loading controller endpoints from`.
+        if: {not-text: [failed to initialize]}
       - cause: The service account lacks permission to read the file or create the directory.
         check: run `ls -l` on the path.
         confirmed-by: [permission denied]
+      - {id: no-directory, if: {text: [failed to initialize]}}
+      - {id: bad-file, if: {text: [falling back, no controller endpoints found]}}
     steps:
+      - repair: Create {dir|the directory}, make it writable by the service account and start the router.
+        run-on: the router's host
+        for: [not bad-file, any]
       - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         run-on: the router's host
@@ -222,6 +228,7 @@ signatures:
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
           to connect to. Restarting drops all of its connections.
+        for: not no-directory
 
   - id: controller-list-not-saved
     aliases: [router-side-endpoints-file]

@@ -268,7 +268,8 @@ signatures:
           valid.
         run-on: the host that holds that CA
       - repair: >-
-          Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.
+          If a CA matches, register the reissued certificate as a second CA, adding the old CA's enrollment and external
+          ID options.
         command: ziti edge create ca {.newname|a new name} {.cafile|the CA file} --auth
         warning: do not delete the old CA until its clients work with the new one, or they will be locked out.
       - repair: Verify the new CA.
@@ -372,8 +373,10 @@ signatures:
     causes:
       - cause: The TOTP token has expired or belongs to an earlier API session.
         confirmed-by: [token is expired, but instance is for]
+        if: {not-text: [no issued at time, empty totp token, unknown posture response type]}
       - cause: The router does not have the issuing controller's signing key yet.
         confirmed-by: [public key not found]
+        if: {not-text: [no issued at time, empty totp token, unknown posture response type]}
       - cause: The client sent an empty or unchanged process list, which is harmless.
         if: {text: [unknown posture response type … ProcessList]}
       - cause: The client sent a posture response type that this router version does not evaluate.
@@ -408,9 +411,14 @@ signatures:
       - cause: The certificate uses an encoding that Go rejects, such as a negative serial number in Go 1.23 and later.
         confirmed-by: [negative serial number]
         if: {not-text: [PKIX public key DER, unknown public key format]}
-      - cause: The key is in a format that this version does not support.
+      - id: unknown-format
+        cause: The key is in a format that this version does not support.
         if: {text: [unknown public key format]}
     steps:
+      - repair: Upgrade the router to the controllers' version.
+        run-on: the router's host
+        warning: upgrading restarts the router and drops its connections.
+        for: unknown-format
       - check: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         run-on: each controller's host

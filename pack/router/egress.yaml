@@ -380,10 +380,10 @@ signatures:
       - cause: The dial rate exceeds the capacity of 128 workers and a queue of 1,000.
         check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics <router-id>`.
     steps:
-      - investigate: Find the unresponsive backend server, whose address precedes `i/o timeout`.
+      - investigate: Look for an unresponsive backend server, whose address precedes `i/o timeout`.
         command: "@log-recent ziti-router 1h | grep 'i/o timeout'"
         run-on: the router's host
-      - repair: Fix that server so that the queue can drain.
+      - repair: If a server is unresponsive, fix it so that the queue can drain.
       - prevent: >-
           If the dial load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:`
           and restart the router.

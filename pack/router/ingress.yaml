@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: client-never-came-to-its-circuit
-    title: Circuit was closed because the client never started it
+    title: Circuit was closed because its start message never arrived
     category: circuits
     severity: warning
     program: router
@@ -13,7 +13,7 @@ signatures:
     capture: [xgress]
     harmless-note: Isolated occurrences are harmless.
     retried: {noise: 10}
-    meaning: The terminating side waited 3 minutes for the client's first message, then closed the circuit.
+    meaning: The terminating side waited 3 minutes for the initiating side's start message, then closed the circuit.
     causes:
       - cause: The client gave up or exited during the dial, which is common when dials are slow.
         check: the controller logs `timeout creating routes`.
@@ -213,17 +213,22 @@ signatures:
     causes:
       - cause: The client uses a legacy API session.
         check: review the OIDC settings of the client's SDK.
-        confirmed-by: [requires an OIDC API session]
+        if: {text: [requires an OIDC API session]}
       - id: service-not-found
         cause: The service name is mistyped, or the service was only just created.
         check: run `ziti edge list services 'name="<name>"'`.
         if: {text: [service not found by name]}
+      - id: no-service-header
+        cause: The client's request named no service.
+        if: {text: [service header not set]}
     steps:
       - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{serviceName}"'
         for: service-not-found
       - repair: Configure the client to authenticate with OIDC or to use the V1 dial path.
-        for: not service-not-found
+        for: not service-not-found or no-service-header
+      - repair: If the application passes a service name to its dial, upgrade its SDK or report the error as a bug.
+        for: no-service-header
 
   - id: client-login-unknown-to-router
     title: Router rejected a client with an unknown API session
@@ -380,6 +385,7 @@ signatures:
       to the configured service.
     causes:
       - cause: The reason is shown in `error creating circuit (…)` or `error creating session (…)`.
+        if: {not-text: [unexpected controller response]}
       - id: ctrl-not-ready
         cause: The router is not connected to a controller, or the controller did not respond.
         check: look for control channel errors in the router's log.
@@ -387,8 +393,15 @@ signatures:
       - cause: The listener is configured with the wrong service name.
         check: review the listener's `service:` option.
         confirmed-by: [service with id]
+        if: {not-text: [unexpected controller response]}
       - {id: service-with-id, if: {text: [service with id]}}
+      - id: unexpected-response
+        cause: The router did not recognize the type of the controller's response.
+        if: {text: [unexpected controller response]}
     steps:
+      - repair: If the router's version differs from the controller's, upgrade the older one. Otherwise, report a bug.
+        warning: back up the controller's database first. Restarting a router drops all of its connections.
+        for: unexpected-response
       - repair: Restore the router's connection to a controller.
         for: ctrl-not-ready
       - repair: Troubleshoot the reason shown in `error creating circuit (…)` or `error creating session (…)`.

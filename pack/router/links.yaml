@@ -158,7 +158,7 @@ signatures:
       times.
     retried: {subject: [channelId]}
     meaning: >-
-      The peer router sent no heartbeat for 30 seconds. Circuits on the link stall, and it closes after a minute
+      No heartbeat response arrived for 30 seconds. Circuits on the link stall, and it closes after a minute
       (`link.heartbeats.closeUnresponsiveTimeout`).
     causes:
       - cause: The peer's host is down or suspended, or the network path has failed.

@@ -152,9 +152,18 @@ signatures:
       - cause: The controller and router versions are too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [unmarshal]
+      - {id: unreadable-hello, if: {text: [could not unmarshal]}}
+      - {id: not-sent, if: {text: [could not send]}}
     steps:
+      - check: Compare the router's Version column with the controller's version.
+        command: ziti fabric list routers 'true limit none'
+        for: not not-sent
+      - repair: If the versions differ, upgrade the older one.
+        warning: back up the controller's database first. Restarting a router drops all of its connections.
+        for: not not-sent
       - check: Check whether the router has reconnected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
+        for: not unreadable-hello
       - repair: If clients are still not offered this router, restart it.
         command: '@restart ziti-router'
         run-on: the router's host

@@ -222,7 +222,7 @@ signatures:
     causes:
       - cause: The endpoint is not in the form `tls:<host>:<port>`; for example, it uses `https://` or has no port.
         check: run `grep -n -A4 '^ctrl' <config>`.
-        if: {not-text: [ctrl/bind]}
+        if: {not-text: [ctrl/bind, must be list]}
       - id: ctrl-bind
         cause: The interface or address in `ctrl.bind` does not exist or is not up yet at boot.
         check: run `ip addr`.
@@ -284,11 +284,14 @@ signatures:
     causes:
       - cause: 'An entry is missing `binding: transport`, or a listener is missing `bind`.'
         check: run `grep -n -A12 '^link' <config>`.
+        if: {not-text: [error parsing … address in listener config]}
       - cause: An address is not in the form `tls:<host>:<port>`.
       - cause: A dialer's `bind` names an interface or address that does not exist on this host.
         check: run `ip addr`.
         confirmed-by: [no network interface found for]
+        if: {not-text: [error parsing … address in listener config]}
       - cause: A duration has no unit, or a number is out of range.
+        if: {not-text: [error parsing … address in listener config]}
     steps:
       - repair: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
         command: sudo grep -n -A12 '^link' {.config|the configuration file}
@@ -392,16 +395,16 @@ signatures:
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
         run-on: the affected host
-        for: not permission-denied or cannot-assign-requested
+        for: not permission-denied or cannot-assign-requested or apply-local-link
       - repair: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
-        for: not permission-denied or cannot-assign-requested
+        for: not permission-denied or cannot-assign-requested or apply-local-link
       - repair: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:<port>`.'
         run-on: the affected host
-        for: not permission-denied or address-already-in
+        for: not permission-denied or address-already-in or apply-local-link
       - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         run-on: the affected host
@@ -463,7 +466,7 @@ signatures:
       - repair: Correct the `listeners` entry according to the error in parentheses.
         command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
         run-on: the affected host
-        for: not address-already-in or permission-denied
+        for: [not address-already-in or permission-denied, any]
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
@@ -499,13 +502,15 @@ signatures:
         if: {text: [address already in use]}
       - cause: The address does not exist on this host or is not in the form `tls:<address>:<port>`.
         check: compare `ip addr` with `grep -n -A8 '^ctrl' <config>`.
+        if: {not-text: ["missing 'bind'", must be a list, must be a map]}
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
         run-on: the affected host
         for: address-already-in
       - repair: >-
-          Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
+          Correct the `ctrl.listeners` entry, or free its port if that is in use. A router that dials its controllers
+          does not need the entry.
         command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
         run-on: the affected host
         warning: >-

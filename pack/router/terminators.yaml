@@ -61,7 +61,7 @@ signatures:
         cause: The router's Bind policy was removed.
         if: {text: [invalid service]}
     steps:
-      - check: Check which of the router's policies for the service is missing.
+      - check: Check whether one of the router's policies for the service is missing.
         command: ziti edge policy-advisor identities {.router} {service} -q
         for: no-service-policy or no-router-policy
       - repair: If the service is not allowed on this router, create a service edge router policy.
@@ -114,8 +114,8 @@ signatures:
         run-on: the rejected router's host
         warning: stopping the router drops all of its connections.
       - repair: >-
-          Move the clone's cached data model aside and start it. The file is `edge.db` in the configuration or, by
-          default, the configuration path plus `.proto.gzip`.
+          If you stopped a clone, move its cached data model aside and start it. The file is `edge.db` in the
+          configuration or, by default, the configuration path plus `.proto.gzip`.
         command: 'sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && @start ziti-router'
         run-on: the rejected router's host
         warning: >-
@@ -150,7 +150,7 @@ signatures:
         if: {text: [terminator not found]}
       - cause: The router has a copy of another router's state or is misbehaving.
         check: note which `routerId` appears and how often.
-        if: {text: [does not own, other routers]}
+        if: {not-text: [terminator not found, incorrect binding]}
     steps:
       - repair: Take no action; the terminator has already been deleted.
         for: terminator-not-found
@@ -356,7 +356,12 @@ signatures:
         check: review the controller's load and the router's control channel.
         confirmed-by: [timeout waiting for response]
       - {id: stopping-attempts, if: {text: [stopping attempts]}}
+      - {id: no-response, if: {text: [timeout waiting for response]}}
     steps:
+      - investigate: Look for a rejected request, which the router may see only as this timeout.
+        command: "@log ziti-controller | grep 'operation failed' | tail"
+        run-on: the controller's host
+        for: no-response
       - repair: Fix the problem shown in the `error` field; the router retries with backoff.
       - repair: If the router should still host the service, restart it. It stops retrying after 15 minutes of failures.
         command: '@restart ziti-router'
