@@ -20,7 +20,6 @@ signatures:
     meaning: The client and the hosting application could not negotiate encryption, so the connection was closed.
     causes:
       - cause: The service's encryption setting has changed, and one end still has the old setting.
-        confirmed-by: [no peer key, did not receive peer key]
       - cause: One end uses a different encryption method or is too old to support this one.
         if: {text: [crypto method mismatch]}
       - cause: >-
@@ -334,13 +333,20 @@ signatures:
     causes:
       - cause: The path to the edge router is slow, which also produces `write delay` messages.
       - cause: A UDP application is sending faster than the network allows.
-      - cause: A local application is reading too slowly, and its connection may be closed.
+      - id: slow-reader
+        cause: A local application is reading too slowly, and its connection may be closed.
         check: run `ziti-edge-tunnel ip_dump`.
         if: {text: [sndqueuelen limit reached]}
     steps:
       - investigate: Search the log for `write delay`, which indicates a slow path to the edge router.
         command: "@log ziti-edge-tunnel | @search 'write delay'"
         run-on: the tunneler's host (Linux package)
+        for: not slow-reader
+      - investigate: List the open connections to find the application that is reading too slowly.
+        command: '@tunneler ip_dump'
+        run-on: the tunneler's host (with sudo on Linux)
+        versions: '>=1.1.4'
+        for: slow-reader
       - prevent: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 
   - id: host-connection-trouble
@@ -440,13 +446,19 @@ signatures:
       - no service for target address[%s:%s] # ziti-sdk-c/library/zitilib/zl_connect.c
       - no service for target address[%s:%s:%s] # ziti-sdk-c/library/zitilib.c
       - 'no service for target address[%s:%s:%s]: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
-    meaning: None of this identity's services intercepts the requested protocol, host and port.
+    meaning: This identity has no service that it can dial for the requested protocol, host and port.
     causes:
       - cause: No Dial policy grants the identity access to the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service's `intercept.v1` config is missing or has a different address, port or protocol.
         check: run `ziti edge list service configs <service> -j`.
+      - id: identity-off
+        cause: A service matches the address, but the application has disabled the identity.
+        headline: 'Dial failed: the identity is disabled in the application'
+        if: {text: [context is disabled]}
     steps:
+      - repair: Make the application enable its identity before it connects.
+        for: identity-off
       - check: 'Check that the identity has access to the service (`Dial: Y`).'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         for: no-service-policy

@@ -117,9 +117,11 @@ signatures:
         if: {not-text: [interactive authentication required, access denied, Access to … not permitted]}
       - id: refused
         if: {text: [interactive authentication required, access denied, Access to … not permitted]}
-      - cause: >-
+      - id: domains-unread
+        cause: >-
           The tunneler set its nameserver, but could not read systemd-resolved's domains to choose its routing domain.
-        if: {text: [systemd-resolved domain]}
+        headline: Tunneler cannot set its routing domain in systemd-resolved
+        if: {text: [DBus message, systemd-resolved domain]}
     steps:
       - repair: Run the service as root by adding `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
@@ -135,17 +137,17 @@ signatures:
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
-        for: not refused
+        for: not refused or domains-unread
         risky: true
       - repair: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
         command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
         run-on: the client (Linux package)
-        for: polkit-rule-missing
+        for: [polkit-rule-missing, not domains-unread]
         risky: true
       - repair: With a newer polkit, install the JavaScript rule.
         command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
         run-on: the client (Linux package)
-        for: polkit-rule-missing
+        for: [polkit-rule-missing, not domains-unread]
         risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'

@@ -252,6 +252,9 @@ signatures:
       - 'failed to scan dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to create config dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     meaning: If this is the identity directory, the tunneler runs without the identities in it.
+    causes:
+      - cause: The tunneler's user has no access to the directory or one of its parents.
+        if: {text: [permission denied]}
     steps:
       - repair: Create the directory or give the tunneler's user access to it, then restart the tunneler.
         run-on: the client

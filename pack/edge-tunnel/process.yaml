@@ -31,7 +31,7 @@ signatures:
       - repair: Move {folder|that file} out of the way.
         for: not-directory
       - repair: Make the tunneler's user the owner.
-        command: sudo chown -R {owner} {folder}
+        command: sudo chown -R {owner|the user that runs the tunneler} {folder|the socket directory}
         run-on: the client
         for: not not-directory
       - repair: Restart the tunneler as a service, not manually as root.
@@ -66,7 +66,7 @@ signatures:
     causes:
       - cause: The `ziti` group does not exist.
         check: run `getent group ziti`.
-        confirmed-by: [group not found]
+        confirmed-by: [group not found, please create the, can then be added, groupadd, usermod, dseditgroup, dscl]
       - cause: The tunneler is not running as root or as its service user.
       - cause: On Windows, another tunneler process already owns the named pipe.
         if: {platform: windows}
@@ -269,11 +269,14 @@ signatures:
       - 'failed to get process list: %s' # ziti-sdk-c/library/posture.c, older releases
     capture: [ctx]
     retried: {limit: 10m}
-    meaning: The client could not read the process list or an executable, so a process posture check may fail.
+    meaning: The client could not inspect the process list or an executable, so a process posture check may fail.
     causes:
-      - cause: The executable that the posture check names is missing, or the client's user cannot read it.
+      - id: hash-failed
+        cause: The client opened the executable, but its crypto library could not compute the hash.
         if: {text: [failed hashing]}
     steps:
+      - repair: If a service is denied, upgrade the client, and report the error if it persists.
+        for: hash-failed
       - check: Look up the path in the process posture check.
         command: ziti edge list posture-checks 'limit none' -j
       - repair: If a service is denied, install the executable at that path or give the client's user read access to it.
@@ -281,7 +284,7 @@ signatures:
         warning: devices that pass with the old path lose access to every service that requires this check.
     samples:
       match:
-        - '(7)[       12.000]   ERROR ziti-sdk:posture.c:1105 hash_sha512() failed hashing path[/opt/agent/bin/agent] op[uv_fs_open(loop, &ft, path, UV_FS_O_RDONLY, 0, NULL)]: -13'
+        - '(7)[       12.000]   ERROR ziti-sdk:posture.c:1105 hash_sha512() failed hashing path[/opt/agent/bin/agent] op[crypto_hash_sha512_final(&sha512, digest)]: -1'
 
   - id: tunneler-start-blocked-by-token
     title: Failed enrollment is blocking tunneler startup
@@ -350,11 +353,16 @@ signatures:
       - cause: Enrollment could not reach the controller or write to the volume.
         check: read the preceding `enroll` error.
       - cause: The volume holds only a JWT, which is ignored unless `ZITI_IDENTITY_BASENAME` names it.
+      - {id: not-attempted, if: {text: [zero identities found, need directory]}}
+      - {id: attempted, if: {text: [failed to enroll with token]}}
     steps:
       - repair: If `enroll` logged a connection or file error, fix it and retry with the same JWT.
+        for: not not-attempted
       - check: Check the container's volume mounts.
         command: docker inspect {.container}
         run-on: the container host
+      - repair: If the volume holds only a JWT, set `ZITI_IDENTITY_BASENAME` to its file name without `.jwt`.
+        for: not attempted
       - repair: If the old container still exists, copy its identity out.
         command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
         run-on: the container host

@@ -107,10 +107,15 @@ signatures:
       - id: configuration-invalid
         cause: The identity file is corrupt, or its private key cannot be read.
         if: {text: [configuration is invalid]}
+      - id: no-auth-method
+        cause: The client received an external token before it had chosen an authentication method.
+        if: {text: [no auth method configured]}
       - {id: controller-answered, if: {text: [software caused connection abort, not authorized, Unauthorized]}}
       - {id: controller-unavailable, if: {text: [CONTROLLER_UNAVAILABLE]}}
       - {id: invalid-auth, if: {text: [INVALID_AUTH]}}
     steps:
+      - repair: Log in to the identity provider again once the client has reached the controller.
+        for: no-auth-method
       - repair: Submit an MFA code or complete the browser login.
         for: partially-authenticated
       - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i <file> -o t`.

@@ -40,11 +40,16 @@ signatures:
         if: {text: [crypto failure]}
       - cause: The controller returned a code that the SDK does not recognize; see the preceding `unmapped error code`.
         if: {text: ['WTF: programming error']}
+      - id: identity-off
+        cause: The identity is disabled in the tunneler, so the dial did not start.
+        if: {text: [ziti_dial failed]}
     steps:
       - investigate: Find the service and the reason in the preceding log lines.
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
-        for: error-unknown
+        for: [not identity-off, error-unknown]
+      - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i <file> -o t`.
+        for: identity-off
       - repair: If the identity should have access, add it to a Dial policy for the service.
         warning: >-
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
@@ -69,6 +74,10 @@ signatures:
     symptom: true
     retried: {success: [client-reached-router]}
     meaning: The application's `Ziti_connect` call failed for the reason in parentheses.
+    causes:
+      - cause: The dial was rejected, or the edge router connection dropped during it.
+        headline: C SDK application's dial was rejected or interrupted
+        if: {text: [connection is closed]}
     steps:
       - investigate: Troubleshoot the error in the preceding lines of the application's log, which name the service.
         run-on: the client
@@ -294,9 +303,7 @@ signatures:
     capture: [ctx, connId, marker, service]
     harmless-note: One occurrence is expected after a policy change.
     retried: {subject: [service]}
-    meaning: >-
-      The client's cached session for the service was revoked by a policy change, a posture change or the end of its
-      API session.
+    meaning: The client's session for the service, or its request for a new one, was rejected.
     causes:
       - cause: The identity's policies or posture changed.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.

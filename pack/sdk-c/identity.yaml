@@ -248,8 +248,10 @@ signatures:
         if: {text: [failed to generate]}
       - cause: The controller issued a certificate, which the client could not load.
         if: {text: [failed to set session cert, failed to parse supplied]}
+      - {id: local-failure, if: {text: [failed to generate, failed to set, failed to parse, not requesting]}}
     steps:
       - repair: If the message shows that the controller did not respond, restore the client's connection to it.
+        for: not local-failure
       - repair: Turn the identity off and on to request a new certificate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)

@@ -235,11 +235,15 @@ signatures:
       - cause: The file was moved and still references the old certificate and key paths.
       - cause: The certificate was replaced without its key.
         confirmed-by: [no certificate matching the private key, leaf certificate matching, cert/key mismatch]
-      - cause: The file has no controller URL in `ztAPI`.
+      - id: no-controller-url
+        cause: The file has no controller URL in `ztAPI`.
         if: {text: [controller URL should be provided, controller/tls has to be set]}
     steps:
+      - repair: Set `ztAPI` in the identity file to `https://<host>:<port>/edge/client/v1`, and load the identity again.
+        warning: keep a copy of the current file; it may hold the only copy of the private key.
+        for: no-controller-url
       - check: Check that the identity file is complete and that the files it references exist.
-        command: ls -l {.identity}.json
+        command: ls -l {.file|the full path of the identity file}
         run-on: the client
       - repair: Correct any wrong paths in the file, or restore it from its `.bak` copy, and load the identity again.
         warning: keep a copy of the current file; it may hold the only copy of the private key.

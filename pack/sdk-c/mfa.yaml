@@ -74,9 +74,10 @@ signatures:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.
         confirmed-by: [Mfa auth event]
       - cause: MFA is required, but the identity has not enrolled.
-        if: {not-text: [Mfa auth event]}
+        if: {not-text: [Mfa auth event, already enrolled]}
         confirmed-by: [enroll event]
       - {id: enroll-event, if: {text: [enroll event]}}
+      - {id: already-enrolled, if: {text: [already enrolled]}}
     steps:
       - repair: Start MFA enrollment, and add the secret to an authenticator app.
         command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
@@ -91,7 +92,7 @@ signatures:
         run-on: the client (with sudo on Linux)
         for: not enroll-event
       - repair: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
-        for: not enroll-event
+        for: not enroll-event or already-enrolled
       - check: Check whether the host runs unattended, so that no user can enter a code.
       - repair: If it does, assign an auth policy without MFA and remove the identity's MFA enrollment.
         warning: anyone who copies the identity file can then authenticate without a code.

@@ -19,7 +19,7 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
-      - prevent: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it. Later versions wait a minute.
+      - prevent: Upgrade Ziti Desktop Edge, so that it waits a minute, if it is older than 2.5.1.1.
         versions: '<1.3.0' # of the tunneler that it bundles
         run-on: the client
       - prevent: >-
