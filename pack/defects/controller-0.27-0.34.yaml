@@ -63,7 +63,7 @@ signatures:
     bug: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
     meaning: The panic recurs at every startup of a new controller that has `bootstrapMembers`.
     steps:
-      - prevent: Upgrade the controller to 1.0.0 or later.
+      - prevent: Upgrade the controller to 0.34.3 or later.
 
   - id: defect-ziti-1914
     title: 'Controller panics when a peer joins: assignment to entry in nil map'
@@ -76,7 +76,7 @@ signatures:
     bug: {issue: openziti/ziti#1914, fixed: [0.34.3, 1.0.0]}
     meaning: A joining controller that advertises API addresses triggers the panic.
     steps:
-      - prevent: Upgrade every controller to 1.0.0 or later.
+      - prevent: Upgrade every controller to 0.34.3 or later.
 
   - id: defect-ziti-1916
     title: 'Dials in an HA cluster fail: token is malformed'

@@ -286,7 +286,7 @@ signatures:
     steps:
       - check: List the identity's authenticators, and find the one that was created at the time of the crash.
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
-      - repair: If there is one, delete it and create another `ottca` enrollment.
+      - repair: If that authenticator exists, delete it and create another `ottca` enrollment.
         warning: deleting an authenticator locks out any device that uses it.
         risky: true
       - repair: 'Enroll with the ziti CLI instead: `ziti edge enroll <file>.jwt --cert <cert> --key <key>`.'

@@ -76,10 +76,10 @@ signatures:
       after 1.8.1.
     steps:
       - repair: Retry the dial.
-      - prevent: Host the service on more than one instance.
       - prevent: >-
           Rebuild the hosting application with a fixed sdk-golang. If `ziti tunnel` or a router hosts the service,
           upgrade to OpenZiti 2.1.0.
+      - prevent: Host the service on more than one instance.
 
   - id: defect-sdk-golang-906
     title: Go SDK panics when a refreshed session no longer exists

@@ -46,7 +46,7 @@ signatures:
       - check: Check that the identity exists. If it is `disabled`, find out why before you enable it.
         command: ziti edge list identities 'name="{.identity}"' -j
       - check: Check the certificate's expiry date.
-        command: jq -r .id.cert {.identity}.json | sed 's/^pem://' | openssl x509 -noout -enddate
+        command: jq -r .id.cert {.file|the identity file} | sed 's/^pem://' | openssl x509 -noout -enddate
         run-on: the affected host
       - repair: >-
           If only this identity fails and its certificate has expired or is no longer on record, issue a new
@@ -305,7 +305,7 @@ signatures:
     steps:
       - repair: If the error persists for more than a minute, restart the application.
         run-on: the affected host
-      - prevent: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
+      - prevent: If the application uses a Go SDK older than 1.2.0, rebuild it with 1.2.1 or later.
     see-also: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
 
   - id: go-session-not-given

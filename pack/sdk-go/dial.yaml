@@ -100,11 +100,14 @@ signatures:
         check: run `ziti edge list posture-checks 'id="<id>"'` with an ID from the message.
         if: {text: [posture check failed]}
       - id: session-invalid
-        cause: The API session expired or was revoked.
+        cause: The API session or service session is invalid, or the policies do not allow this edge router.
         check: a retry succeeds a few seconds later.
         if: {text: [session invalid]}
     steps:
-      - repair: Retry; the client re-authenticates automatically.
+      - repair: Retry, because the client replaces an invalid session automatically.
+        for: session-invalid
+      - check: If the error persists, check that the identity and the service have an edge router in common.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
         for: session-invalid
       - check: Check that the identity has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
@@ -192,6 +195,7 @@ signatures:
     meaning: The client skipped a URL that an edge router advertises.
     causes:
       - cause: The listener uses a protocol that the application does not support, such as `wss`.
+        confirmed-by: ['address (ws:', 'address (wss:']
       - cause: The listener's `advertise` value is not a valid HOST:PORT.
     steps:
       - check: Check that `supportedProtocols` has a valid `tls` URL for the router.

@@ -20,7 +20,7 @@ signatures:
     harmless:
       - {when: {msg: closing listener for service, error: listener is closed}}
     meaning: >-
-      The SDK closed the service's listener. An application does not rebind automatically; `ziti tunnel` rebinds when
+      The SDK stopped binding the service. An application does not rebind automatically; `ziti tunnel` rebinds when
       the service returns to its list.
     causes:
       - cause: Bind permission was revoked, or the service was deleted.
@@ -136,6 +136,7 @@ signatures:
       The application had {service|the service} in its list, but the controller no longer found it for this identity.
     causes:
       - cause: The service or the zrok share was deleted, or the identity lost its access to it.
+        confirmed-by: [service with id]
     steps:
       - check: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` in 1.x).
         command: ziti edge list services 'name="{.service}"'
@@ -224,7 +225,7 @@ signatures:
         for: [failed-establish-connection, server-down]
       - check: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}
-      - repair: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
+      - repair: If the error lasts more than a few minutes, restart the hosting application.
         run-on: the affected host
         warning: restarting drops the application's connections.
         for: not failed-establish-connection

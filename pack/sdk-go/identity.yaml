@@ -84,7 +84,9 @@ signatures:
       - check: Check that the file exists and that the application's user can read it.
         command: ls -l {.path|the path in the message}
         run-on: the application's host
+        for: not could-not-parse
       - repair: Correct the path or the permissions, or enroll the identity to that path.
+        for: not could-not-parse
       - repair: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
         for: could-not-parse
 
@@ -128,7 +130,7 @@ signatures:
         - '{"error":"auth method empty cannot be used for authentication, please provide alternate credentials","file":"github.com/openziti/sdk-golang/ziti/ziti.go:1221","level":"error","msg":"failed to authenticate","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: go-second-factor-missing
-    title: Application did not provide a valid TOTP code
+    title: Application could not complete TOTP verification
     category: clients
     severity: error
     program: sdk
@@ -172,6 +174,7 @@ signatures:
       - repair: Restart the application.
         run-on: the affected host
         warning: restarting drops the application's connections.
+        for: any
       - prevent: If the error recurs, report it with this message at https://github.com/openziti/sdk-golang/issues.
     see-also: Later dials fail with `posture check failed` or `access denied`.
 
@@ -244,7 +247,7 @@ signatures:
         for: total-processes-found
 
   - id: go-mfa-nobody-asked
-    title: Application cannot prompt for an MFA code
+    title: Application has no MFA handler, or its handler failed
     category: tunnel
     severity: error
     program: sdk
@@ -254,14 +257,19 @@ signatures:
       - error while handling TOTP MFA handler added through AddZitiMfaHandler # sdk-golang/ziti/ziti.go, from 1.2.9
     capture: [error]
     meaning: >-
-      The controller requires MFA, but no TOTP handler of the application gave a code, so the client cannot
+      The controller requires MFA, but no TOTP handler of the application gave a valid code, so the client cannot
       authenticate or pass MFA posture checks.
     causes:
       - cause: An unattended application is using a person's identity.
         check: run `ziti edge list identities 'name="<identity>"'`.
       - cause: The application's identity has an auth policy that requires MFA.
         check: run `ziti edge list auth-policies`.
+      - id: handler-failed
+        cause: The application's MFA handler returned an error.
+        if: {text: [error while handling TOTP MFA handler]}
     steps:
+      - repair: Fix the error in the message, then authenticate again with a current code.
+        for: handler-failed
       - check: Check the identity's auth policy.
         command: ziti edge list identities 'name="{.identity}"'
       - repair: Create a separate identity for the application, with a certificate-only auth policy.

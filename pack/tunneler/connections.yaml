@@ -106,11 +106,11 @@ signatures:
       - prevent: >-
           If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
         for: original-destination
-      - check: Find the process that has bound the service's port on all addresses.
+      - check: Check whether a process has bound the service's port on all addresses.
         command: '@show-port {.port}'
         run-on: the tunneler's host
         for: not too-many-open or use-closed-network or original-destination
-      - repair: Bind that process to a specific address.
+      - repair: If so, bind that process to a specific address.
         run-on: the tunneler's host
         warning: clients that reach it through the host's other addresses will lose access.
         for: not too-many-open or use-closed-network or original-destination
@@ -192,7 +192,11 @@ signatures:
         command: ziti edge list config-type configs intercept.v1 'limit none' -j
       - check: List the services that use each config.
         command: ziti edge list config services {.config|the config name}
-      - repair: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
+      - repair: Export the config that you will change.
+        command: ziti edge show config {.config|the config name} > config.json
+      - repair: >-
+          Edit and apply the file. Assign the wildcard to one service that covers all required ports, or use exact
+          hostnames.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: >-
           the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config, so

@@ -188,10 +188,13 @@ signatures:
     meaning: The tunneler could not write to the file of its `file://` resolver, so the hostname does not resolve.
     causes:
       - {id: read-only-file, if: {text: [read-only file system]}}
+      - id: not-writable
+        cause: The tunneler's user lacks permission to write to the file.
+        if: {text: [permission denied]}
     steps:
       - repair: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
         run-on: the tunneler's host
-        for: not read-only-file
+        for: not-writable
       - repair: >-
           Make the file writable by the tunneler's user only, and add it to `ReadWritePaths=` under `[Service]`. In a
           container, mount it read-write.

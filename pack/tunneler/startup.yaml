@@ -31,14 +31,14 @@ signatures:
         run-on: the tunneler's host
         for: address-already-in
       - repair: Run the tunneler as root.
-        command: sudo ziti tunnel tproxy -i {.identity}.json
+        command: sudo ziti tunnel tproxy -i {.file|the identity file}
         run-on: the tunneler's host
         for: permission-denied
         risky: true
       - repair: >-
           If the process on port 53 listens on all addresses, bind it to specific ones. Then start the tunneler with a
           different resolver address.
-        command: sudo ziti tunnel tproxy -i {.identity}.json --resolver udp://127.0.0.2:53
+        command: sudo ziti tunnel tproxy -i {.file|the identity file} --resolver udp://127.0.0.2:53
         run-on: the tunneler's host
         for: address-already-in
       - repair: Make that address the host's first DNS server.
@@ -50,7 +50,7 @@ signatures:
       - repair: >-
           If you do not need interception, use `ziti tunnel host` or `ziti tunnel proxy`. Neither needs DNS, nor root
           for ports 1024 and above.
-        command: ziti tunnel host -i {.identity}.json
+        command: ziti tunnel host -i {.file|the identity file}
         run-on: the tunneler's host
         warning: '`proxy` listens on all interfaces, so anyone who can reach its ports can use those services.'
     see-also: For a router's built-in tunneler, see `tunnel-dns-server-not-started`.
@@ -72,7 +72,7 @@ signatures:
       gives the reason.
     steps:
       - check: Run `tproxy` mode directly to see why it fails.
-        command: ziti tunnel tproxy -i {.identity}.json
+        command: ziti tunnel tproxy -i {.file|the identity file}
         run-on: the tunneler's host, as root
 
   - id: tunnel-may-not-change-network
@@ -259,7 +259,7 @@ signatures:
       - check: Run the diverter manually as the tunneler's user.
         command: '{.program} -V'
         run-on: the tunneler's host
-      - repair: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
+      - repair: 'To use iptables instead, set `mode: tproxy` or omit `--diverter`, and restart the tunneler.'
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
@@ -347,6 +347,9 @@ signatures:
     texts:
       - 'failed to listing file %s: %s' # ziti/tunnel/root.go
     meaning: The path in `--identity-dir` is relative, and `ziti tunnel` could not determine its working directory.
+    causes:
+      - cause: The working directory was deleted.
+        if: {text: ['getwd: no such file or directory']}
     steps:
       - repair: Start the tunneler with an absolute path in `--identity-dir`.
         run-on: the tunneler's host

@@ -15,12 +15,11 @@ signatures:
     causes:
       - cause: The account token is mistyped or was regenerated, or the account has reached its environment limit.
         check: review the token and environments in the zrok web console.
-        if: {text: [401]}
       - cause: The account belongs to a different zrok instance.
         check: look at the API endpoint in the error.
     steps:
       - repair: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
-        command: zrok2 config set apiEndpoint https://{.zrok}
+        command: zrok2 config set apiEndpoint https://{.api|the hostname of the API endpoint}
         run-on: the zrok host
       - repair: Retry with the account token from the zrok web console, not a share token.
         command: zrok2 enable {.token|the account token}

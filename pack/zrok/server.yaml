@@ -11,12 +11,15 @@ signatures:
     texts:
       - '%s][500] %sInternalServerError' # zrok/rest_client_zrok
       - the zrok controller answered '500 internal server error' # zrok/cmd/zrok2/failure.go, after 2.0.4
-    meaning: The request reached the zrok controller and failed there. The client is not at fault.
+    meaning: The request reached the zrok controller and failed there.
     causes:
       - cause: The zrok instance is having an outage.
         check: consult its status page or administrator.
       - cause: On a self-hosted instance, the zrok controller cannot reach its database or the OpenZiti controller.
         check: read the zrok controller's log.
+      - cause: In zrok 2, a closed share grants access to an email address that has no account.
+        check: review `--access-grant` or `AccessGrants`.
+        if: {not-text: ['/enable]', '/access]', '[GET ', '[DELETE ']}
     steps:
       - repair: Retry in a few minutes.
         run-on: the zrok host
@@ -216,7 +219,7 @@ signatures:
         for: not-found
 
   - id: zrok-frontend-without-identity
-    title: zrok frontend cannot find its identity
+    title: zrok cannot find the frontend's identity
     category: zrok
     severity: critical
     program: zrok
@@ -231,7 +234,7 @@ signatures:
     steps:
       - repair: >-
           Set `HOME` to the home directory of the user who ran `zrok admin bootstrap`, and start the process again.
-        run-on: the zrok frontend's host
+        run-on: the zrok host
     see-also: A missing identity file is reported as `error loading config` instead.
 
   - id: zrok-share-asked-for-not-open
@@ -475,7 +478,7 @@ signatures:
       - error releasing share # zrok/cmd/zrok2/agentReleaseShare.go
       - error performing healthcheck # zrok/cmd/zrok2/agentShareHttpHealthcheck.go
     capture: [error]
-    meaning: The background agent that manages shares was unreachable or returned the logged error.
+    meaning: The background agent that manages shares failed to run, was unreachable or returned the logged error.
     causes:
       - {id: agent-not-enrolled, if: {text: [agent not enrolled]}}
       - {id: agent-already-enrolled, if: {text: [agent already enrolled]}}
