@@ -122,15 +122,17 @@ signatures:
       - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not retrieve token URL certificate: %s' # ziti/enroll/enroll_identity.go
       - 'could not contact remote server [%s]: %s' # sdk-golang/enroll/enroll.go
       - peer certificate information is missing # sdk-golang/enroll/enroll.go
-    meaning: The controller address in the enrollment token does not respond to this device.
+    meaning: The controller address in the enrollment token does not respond to this device over HTTPS.
     causes:
       - cause: The token contains an internal address, such as a container name or short hostname.
         check: look at the address in the error.
       - cause: The controller is down or blocked by a firewall.
         check: run `curl -sk https://<host>:<port>/edge/client/v1/version`.
         if: {state: connect-fails}
+      - cause: The address responded over plain HTTP, directly or after a redirect.
+        if: {text: [peer certificate information is missing]}
     steps:
-      - check: Test the controller address shown in the error.
+      - check: Test the controller address in the error or in the token's `iss` claim.
         command: '@curl -sk https://{.host}:{.port}/edge/client/v1/version'
         run-on: the device
       - repair: >-
@@ -309,7 +311,7 @@ signatures:
           its devices.
         risky: true
       - repair: If the CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
     see-also: For automatic CA enrollment, the controller logs the reason.
 
   - id: enrol-identity-exists
@@ -343,15 +345,17 @@ signatures:
     texts:
       - The configuration does not allow this enrollment # controller/apierror/messages.go, from 2.0.0
       - The supplied enrollment method is not valid # controller/apierror/messages.go
-    meaning: >-
-      The external JWT signer or auth policy does not permit this type of enrollment, or the token is for a different
-      method.
+    meaning: The controller rejected the request, and nothing was enrolled.
     causes:
       - cause: Enrollment is disabled on the external JWT signer.
         check: run `ziti edge list ext-jwt-signers -j`.
+        if: {not-text: [enrollment method is not valid]}
       - cause: The auth policy for new identities does not allow the resulting authentication method.
         check: look for the policy in the controller's log.
+        if: {not-text: [enrollment method is not valid]}
       - {id: signer-forbids, if: {text: [does not allow this enrollment]}}
+      - cause: The requested method is unknown or does not match the enrollment's method.
+        if: {text: [enrollment method is not valid]}
     steps:
       - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'

@@ -76,7 +76,7 @@ signatures:
       - repair: Save the JSON to a file and validate it.
         command: jq . {.file|the JSON file without .json}.json
       - repair: Pass the file with `-f`, as in this example for a new config.
-        command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}.json
+        command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}
 
   - id: cli-document-not-valid
     title: Controller rejected an invalid API request
@@ -112,6 +112,7 @@ signatures:
         cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.
         if: {text: [exceeds the maximum accepted size]}
+      - {id: content-type, if: {text: [content type supplied]}}
     steps:
       - repair: Set the endpoint with CLI 1.6.1 or later, or in the console.
         for: jwks-endpoint-in
@@ -122,10 +123,14 @@ signatures:
         for: must-validate-then
       - repair: Send less data in one request.
         for: exceeds-maximum-accepted
+      - repair: Send the `Content-Type` that the endpoint accepts, usually `application/json`.
+        for: content-type
       - repair: Correct the field named in the error. For a config, compare it with its type's schema.
         command: ziti edge list config-types -j 'name="{.type}"'
+        for: not content-type
       - repair: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
+        for: not content-type
 
   - id: api-request-body-not-read
     title: Controller could not read the API request body
@@ -159,12 +164,18 @@ signatures:
     causes:
       - cause: A string value is unquoted, or the shell stripped its quotes.
         check: strings inside a filter must be in double quotes.
+        if: {not-text: [sort order supplied]}
       - cause: A field name is wrong.
         check: list the field names with `ziti edge list identities -j 'true limit 1'`.
+      - {id: sort-order, if: {text: [sort order supplied]}}
     steps:
+      - repair: Set the `sort` parameter to a field of the entity, optionally followed by `asc` or `desc`.
+        for: sort-order
       - repair: Wrap the filter in single quotes and each value in double quotes.
         command: ziti edge list identities 'name contains "{.part}"'
+        for: not sort-order
       - repair: If you use cmd or PowerShell before 7.3, escape each inner quote with a backslash.
+        for: not sort-order
 
   - id: cli-delete-system-entity
     title: A system entity cannot be deleted
@@ -232,7 +243,7 @@ signatures:
       - 'entity type %s referenced by %s: %s' # controller/apierror/helpers.go
       - cannot delete config type %s, as configs of that type exist # controller/db/config_type_store.go
       - config is in use by identity %s for service %s # controller/db/config_store.go
-    meaning: Other entities depend on it, and the error lists their type and IDs. Nothing was deleted.
+    meaning: Other entities depend on it, and the error gives their type. Nothing was deleted.
     causes:
       - cause: The entity is still in use, such as an auth policy with identities or a config type with configs.
         check: look up the IDs in the error.
@@ -349,7 +360,7 @@ signatures:
     texts:
       - incorrect number of results, expected 1, got %s # ziti/cmd/edge/update_authenticator_updb.go
       - no updb authenticator found for the current identity # ziti/cmd/edge/update_authenticator_updb.go
-    meaning: The identity authenticates with a certificate or an identity provider, so there is no password to change.
+    meaning: There is no password to change.
     steps:
       - repair: If the identity needs a password, create one. The command prompts for it.
         command: ziti edge create authenticator updb {.name} {.username|the username}

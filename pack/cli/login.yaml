@@ -107,7 +107,7 @@ signatures:
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca /etc/ssl/certs/ca-certificates.crt
         versions: '>=2.0 <2.1'
       - repair: If the certificate is legitimate, pass its CA file with `--ca`.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA}.pem
+        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
         warning: >-
           do not take the CA from the untrusted connection. Get it from the administrator who issued the certificate.
     see-also: Rejection of public certificates is a known bug, openziti/ziti#3914, fixed in 2.1.0.
@@ -284,7 +284,7 @@ signatures:
         confirmed-by: [Cannot accept certs]
     steps:
       - repair: Pass the username, password and CA as options. Use a variable to keep the password out of the script.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" --ca {.authority|the CA}.pem
+        command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" --ca {.authority|the CA file}
         run-on: the host that runs the script
         warning: other users on the host can see the password in the process list while the command runs.
       - repair: If this is a lab, use `-y` instead of `--ca`.
@@ -402,12 +402,11 @@ signatures:
         if: {not-text: [error while parsing]}
       - cause: Concurrent writes or a full disk corrupted the file.
         check: run `jq . ~/.config/ziti/ziti-cli.json`.
-        if: {not-text: [permission denied]}
+        if: {not-text: [permission denied, while reading, while writing, while statting, config dir]}
       - cause: A newer CLI version wrote the file.
         check: run `ziti version`.
-        if: {not-text: [permission denied]}
+        if: {not-text: [permission denied, while reading, while writing, while statting, config dir]}
       - {id: error-while-parsing, if: {text: [error while parsing]}}
-      - {id: permission-denied, if: {text: [permission denied]}}
     steps:
       - check: Check the file's owner.
         command: ls -l ~/.config/ziti
@@ -419,7 +418,7 @@ signatures:
         command: mv --backup=numbered ~/.config/ziti/ziti-cli.json ~/.config/ziti/ziti-cli.json.old && ziti edge login {.host}:{.port} -u {.username|the username}
         run-on: the host that runs the CLI
         warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
-        for: not permission-denied
+        for: error-while-parsing
     see-also: On macOS and Windows, the file is `~/.ziti/ziti-cli.json`. `ZITI_CONFIG_DIR` overrides the directory.
 
   - id: cli-saved-authority-missing
@@ -441,5 +440,5 @@ signatures:
         confirmed-by: [permission denied]
     steps:
       - repair: Log in again with the file's new path, or omit `--ca` to be prompted to save the controller's CA.
-        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA}.pem
+        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
         warning: do not answer Y to the certificate prompt unless you are sure that the server is your controller.

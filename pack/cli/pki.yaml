@@ -16,13 +16,13 @@ signatures:
       - expected either (--cert <pemCertFile) or (--cacert <signingCaCert> --cakey <signingCaKey>), some options were missing # ziti/cmd/edge/verify_ca.go
     meaning: >-
       Verification requires a certificate signed by the CA's key, with the controller's verification token as its
-      common name. Enrollment with an `ottca` token reports the same chain error for the device's certificate.
+      common name. Enrollment with an `ottca` token also checks the device's certificate against the CA.
     causes:
       - cause: The key cannot be parsed or does not match the CA certificate.
         check: >-
           `openssl x509 -in <ca>.pem -noout -pubkey | sha256sum` and `openssl pkey -in <ca-key>.pem -pubout |
           sha256sum` should print the same hash.
-      - cause: The certificate was created for a different verification token.
+      - cause: The supplied certificate's common name is not this CA's verification token.
         check: compare its common name with `Token` in `ziti edge list cas`.
         confirmed-by: [common name of the supplied certificate is invalid]
       - id: certificate-chain
@@ -37,7 +37,7 @@ signatures:
       - check: Check whether the CA already has the V (verified) flag.
         command: ziti edge list cas
       - repair: If it does not, run the verification with the CA's certificate and key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
         warning: >-
           do not copy the CA's private key to another host, which could expose it. Run the command where the key is
           stored.
@@ -100,7 +100,7 @@ signatures:
     meaning: The file contains a chain, or no PEM certificate at all, so the controller did not save the signer.
     steps:
       - repair: Extract the certificate that signs the tokens, which is the first in a chain, and retry with that file.
-        command: openssl x509 -in {.file|the certificate file}.pem -out {.signer|a name for the new file}.pem
+        command: openssl x509 -in {.file|the certificate file} -out {.signer|a name for the new file}.pem
     samples:
       match:
         - '{"level":"error","msg":"INVALID_CERT_PEM - the supplied certificate PEM is either invalid or contains the incorrect number of certificates"}'

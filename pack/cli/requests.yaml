@@ -269,7 +269,7 @@ signatures:
     texts:
       - no change specified. must specify at least one attribute to change # ziti/cmd/edge/update_identity.go
       - no values changed # ziti/cmd/edge/update_authpolicy.go
-    meaning: An `update` command needs at least one attribute to change. No request was sent.
+    meaning: An `update` command needs at least one attribute to change. No update was sent.
     steps:
       - check: List the available options, as in this example for identities.
         command: ziti edge update identity --help
@@ -292,8 +292,7 @@ signatures:
     steps:
       - check: Check the CLI version.
         command: ziti version
-      - repair: Retry with the original command layout, which most guides use.
-        command: ZITI_CLI_LAYOUT=1 ziti {.command}
+      - repair: Retry with `ZITI_CLI_LAYOUT=1` set. It selects the original command layout, which most guides use.
         versions: '>=1.5'
       - check: If that fails, check the controller's version and install the matching CLI.
         command: ziti edge version
@@ -334,12 +333,18 @@ signatures:
     meaning: The CLI rejected the command without running it.
     causes:
       - cause: A name that contains spaces is unquoted.
+        if: {not-text: [requires at least]}
       - cause: >-
           The command includes an identity type, as in `create identity device <name>`, which 2.0 and later do not
           accept.
         check: run `ziti version`.
+        if: {not-text: [requires at least]}
       - cause: An option is missing its value, or a list has a space after a comma.
+      - id: too-few
+        cause: A required argument is missing.
+        if: {text: [requires at least]}
     steps:
-      - check: Check the command's usage.
-        command: ziti {.command} --help
+      - check: Check the command's usage by repeating it with `--help`.
+      - repair: Add the arguments that `--help` lists, and check that no variable in the command is empty.
+        for: too-few
       - repair: 'Quote names that contain spaces, and remove spaces from lists: `-a <role1>,<role2>`.'

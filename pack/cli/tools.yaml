@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: cli-newer-than-controller
-    title: 'Controller API path not found: CLI version mismatch'
+    title: Controller API path not found
     category: commands
     severity: error
     program: cli
@@ -141,7 +141,7 @@ signatures:
       - repair: If it is running, retry as root or an administrator.
         command: '@tunneler tunnel_status'
         run-on: the client (Linux package)
-      - repair: If it exited, start it and avoid that command until you have upgraded the tunneler.
+      - repair: If it is stopped, start it, and avoid any command that made it exit until you have upgraded.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
 

@@ -191,12 +191,14 @@ signatures:
     program: deployment
     texts:
       - Are you trying to mount a directory onto a file (or vice-versa) # dockerd 27
-    meaning: A bind-mounted file was missing at first startup, so Docker created an empty directory in its place.
+    meaning: >-
+      One side of a bind mount is a directory and the other is a file. Docker creates an empty directory if the host
+      path is missing.
     causes:
       - cause: A file that belongs next to the Compose file was moved or never downloaded.
         check: run `ls -ld` on the path in the error.
     steps:
-      - repair: Remove the empty directory.
+      - repair: If the host path is an empty directory, remove it.
         command: sudo rmdir {.path|the host path in the message}
         run-on: the container host
       - repair: Put the correct file at that path and start the container.
@@ -235,8 +237,8 @@ signatures:
     texts:
       - 'dependency failed to start: container %s is unhealthy' # docker compose 2.32
     meaning: >-
-      A controller or router did not pass its `ziti agent stats` health check in time, so the containers that depend
-      on it did not start.
+      A container did not pass its health check (`ziti agent stats` for a controller or router) in time, so the
+      containers that depend on it did not start.
     causes:
       - cause: The container is in a restart loop.
         check: '`docker ps` shows `Restarting`.'
@@ -285,7 +287,7 @@ signatures:
     causes:
       - cause: Your user is not in the `docker` group.
         check: run `id`.
-        confirmed-by: [permission denied]
+        if: {text: [permission denied]}
       - cause: The Docker service is stopped.
         check: run `systemctl status docker`.
         if: {not-text: [permission denied]}

@@ -129,7 +129,7 @@ signatures:
       - cause: A secret or listener name is spelled differently in two places.
         check: search values.yaml for the name.
       - cause: An additional listener has the same address as the primary one.
-        confirmed-by: [must be distinct]
+        if: {text: [must be distinct]}
       - cause: An `altServerCerts` entry in `certManager` mode has no `mountPath`.
         if: {text: [Missing mountPath]}
     steps:
@@ -253,8 +253,8 @@ signatures:
         warning: >-
           trust-manager reads from only one namespace, so other bundles with sources in the old one will stop
           updating.
-      - repair: If the namespace label is missing, add it.
-        command: kubectl label namespace {.other-namespace} {.key}={.value}
+      - repair: If the pod's namespace is missing a label that `ctrlPlaneCasBundle.namespaceSelector` requires, add it.
+        command: kubectl label namespace {.other-namespace|the namespace of the pod} {.key}={.value}
       - confirm: Wait up to two minutes for the pod to start.
         command: kubectl -n {.namespace} get pods -w
 
@@ -305,7 +305,7 @@ signatures:
         check: cert-manager recreates it automatically.
     steps:
       - check: Find the certificates that are not ready.
-        command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate {.name}
+        command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate
       - check: Check the cert-manager pods, and fix any that are not running.
         command: kubectl -n cert-manager get pods
         warning: >-
@@ -336,13 +336,13 @@ signatures:
       - {id: issuer-not-found, if: {text: ['"Issuer" not found']}}
     steps:
       - check: Find out which issuer is not ready and why.
-        command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer {.name}
+        command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer
       - repair: If this is a joining member, install it in the namespace of the first member's Issuer.
         for: issuer-not-found
       - repair: >-
           If a secret was deleted, extract only that secret from your backup, remove `uid` and `resourceVersion`, and
           apply it.
-        command: kubectl -n {.namespace} apply -f {.one-secret|one of the secrets}.yaml
+        command: kubectl -n {.namespace} apply -f {.one-secret|the file with that secret}
         warning: >-
           never apply the whole backup; it would restore old passwords and Helm state. If cert-manager generates a new
           root or signer instead, enrolled routers and clients may stop trusting the controller.

@@ -49,7 +49,7 @@ signatures:
         check: the pods become ready shortly afterward.
     steps:
       - check: Find the pod that is not ready and read its events.
-        command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} describe pod {.pod} | tail -20
+        command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} get events --sort-by=.lastTimestamp
       - repair: Rerun the Helm command once all pods are ready, so that the release is marked as deployed.
         warning: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
@@ -105,8 +105,8 @@ signatures:
       - Kubernetes cluster unreachable # helm 3.17 pkg/kube/client.go:129
       - The connection to the server %s was refused - did you specify the right host or port? # kubectl; ziti/cmd/helpers, until 0.31
     meaning: >-
-      The command could not connect to its server. `kubectl`, `helm` and older `ziti` CLIs share this wording, so
-      identify the server by its port.
+      The command could not connect to its server. `kubectl` and older `ziti` CLIs report a refused connection in the
+      same words, so identify the server by its port.
     causes:
       - id: no-kubeconfig
         cause: '`kubectl` or `helm` has no kubeconfig, which is common with `sudo` or k3s.'
@@ -149,6 +149,8 @@ signatures:
       - repair: Back up the secrets, which may still hold the identity.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: protect this file; it contains private keys.
+      - investigate: Find the hook's job.
+        command: kubectl -n {.namespace} get jobs,pods
       - investigate: Read the hook job's log.
-        command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers --ignore-errors
+        command: kubectl -n {.namespace} logs job/{.job} --all-containers --ignore-errors
       - repair: Fix the error and rerun the upgrade.

@@ -90,7 +90,9 @@ signatures:
       - 'Reason:       OOMKilled' # as kubectl describe prints it
       - 'reason: OOMKilled' # kubernetes 1.31
       - container was OOMKilled # zlog collect
-    meaning: The container exceeded its memory limit. All of its connections dropped, and Kubernetes is restarting it.
+    meaning: >-
+      The container exceeded its memory limit or the node's memory. All of its connections dropped, and Kubernetes is
+      restarting it.
     causes:
       - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
         check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep -A6 resources`.
@@ -140,7 +142,7 @@ signatures:
       - repair: >-
           If this is a new installation without a suitable storage class, set `persistence.storageClass`
           (`pvc.storageClass` for the tunneler), delete the unbound PVC and upgrade.
-        command: kubectl -n {.namespace} delete pvc {.name}
+        command: kubectl -n {.namespace} delete pvc {.name|the unbound PVC}
         warning: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
         risky: true
       - repair: >-
@@ -208,7 +210,7 @@ signatures:
       - cause: The volume is in a different zone or on a node that no longer exists.
         check: run `kubectl get pv -o wide; kubectl get nodes`.
         if: {text: [volume node affinity conflict]}
-      - cause: Another `hostNetwork` pod is using the same port.
+      - cause: Another pod is using the same host port.
         check: run `kubectl get pods -A -o wide`.
         if: {text: [free ports]}
       - cause: The pod does not tolerate a node taint.
@@ -217,7 +219,9 @@ signatures:
     steps:
       - check: Read the pod's scheduling events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -10
-      - repair: Free capacity, restore the missing node, or adjust `resources`, `nodeSelector` or `tolerations`.
+      - repair: >-
+          Free capacity or the host port, restore any missing node, or adjust `resources`, `nodeSelector` or
+          `tolerations`.
         warning: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
 
   - id: secret-lacks-a-key
@@ -413,6 +417,7 @@ signatures:
     causes:
       - cause: Initialization is still running.
         check: read the `cluster-init` container's log.
+        if: {not-text: [login failed after timeout]}
       - cause: The admin secret was regenerated, as Argo CD can do, and no longer matches the controller's password.
         check: the log shows `ziti admin login failed after timeout`.
       - cause: The controller's in-cluster hostname does not resolve.
@@ -617,10 +622,14 @@ signatures:
       - cause: The hosts file entry is missing.
         check: run `getent hosts <name>`.
       - cause: On macOS or Windows, `minikube tunnel` is not running.
-      - cause: MetalLB has not assigned Traefik an address.
+      - id: no-address
+        cause: MetalLB has not assigned Traefik an address.
         check: read the address pools that the script prints next.
         if: {text: [still pending]}
     steps:
+      - repair: Fix any MetalLB pod that is not running and any missing address pool, then rerun the script.
+        command: kubectl -n metallb-system get pods
+        for: no-address
       - repair: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
         command: minikube --profile miniziti tunnel
         run-on: this host

@@ -90,11 +90,12 @@ signatures:
       - installed openziti-%s package post-installation script subprocess returned error exit status # dpkg 1.21
       - installed ziti-edge-tunnel package post-installation script subprocess returned error exit status # dpkg 1.21
     meaning: >-
-      The files are installed, but creating the service user or migrating data failed. The service may not start, and
+      The files are installed, but the package is not configured. The service may not start, and
       apt reports the error on every run until it is fixed.
     causes:
       - cause: The script hit an error, shown just before this message.
         check: 'look for `ERROR: could not stop …`, `chown: invalid user` or a full disk.'
+      - {id: tunneler, if: {text: [installed ziti-edge-tunnel]}}
     steps:
       - repair: >-
           If the output shows that the service could not be stopped, stop it manually. For a router, replace
@@ -104,6 +105,7 @@ signatures:
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
         member: '{.another}'
+        for: not tunneler
       - repair: Rerun the package configuration.
         command: sudo dpkg --configure -a
         run-on: the host
@@ -270,7 +272,7 @@ signatures:
     meaning: That identity was not enrolled. Other identities are unaffected.
     causes:
       - id: unreadable
-        cause: The file was copied as root, and the tunneler's user cannot read it.
+        cause: The tunneler's user cannot read the file.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
         if: {text: [unreadable]}
       - id: skipping-empty

@@ -266,6 +266,7 @@ signatures:
           If the tunneler only hosts services, override the unit to use `ziti-edge-tunnel run-host` and an empty
           `AmbientCapabilities=`.
         run-on: the host
+        if: {only-for: [edge-tunnel]}
 
   - id: service-with-two-start-commands
     title: systemd unit has a second ExecStart or another invalid setting

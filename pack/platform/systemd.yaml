@@ -61,6 +61,7 @@ signatures:
         warning: >-
           clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database at
           every startup until the disk is full.
+        if: {only-for: [controller]}
 
   - id: service-ended-with-error
     title: Service exited with status 1
@@ -236,7 +237,7 @@ signatures:
     harmless-note: With `permissive=1`, the denial is logged but not enforced.
     harmless:
       - {when: {text: permissive=1}}
-    meaning: The process reports `permission denied` even though file ownership and permissions are correct.
+    meaning: The process reports `permission denied` even if file ownership and permissions are correct.
     causes:
       - cause: The binary or its data is in a home directory, which services cannot access.
         check: '`tcontext=` contains `user_home` or `admin_home`.'
