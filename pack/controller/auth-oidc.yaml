@@ -62,7 +62,9 @@ signatures:
       - check: If the account is correct, find the identity that has its external ID.
         command: ziti edge list identities 'externalId="{.externalid|the external ID}"'
       - repair: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
-        command: ziti edge update identity {.wrong|the wrong value} -x '' && ziti edge update identity {.right|the correct value} -x {.externalid|the external ID}
+        command: >-
+          ziti edge update identity {.wrong|the wrong identity} -x '' &&
+          ziti edge update identity {.right|the right identity} -x {.externalid|the external ID}
         warning: >-
           both identities lose their current external IDs, which locks out any certificate or provider that maps to
           them. Verify who owns this ID, because they will be able to authenticate as the second identity.

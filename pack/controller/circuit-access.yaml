@@ -116,7 +116,7 @@ signatures:
         if: {text: [terminator did not send]}
       - cause: The client cached the service before encryption was enabled.
         check: restarting the client fixes it.
-        if: {text: [initiator did not send]}
+        if: {not-text: [terminator did not send]}
     steps:
       - check: Check the terminator's Binding column.
         command: ziti edge list service terminators {.service}
@@ -155,7 +155,7 @@ signatures:
     capture: [routerId, operation, error]
     meaning: The controller rejects the router's built-in tunneler.
     causes:
-      - cause: The router has a `tunnel` binding but was created without `--tunneler-enabled`.
+      - cause: The router has a `tunnel` binding, but `--tunneler-enabled` was never set or has been turned off.
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
         confirmed-by: [tunneling not enabled]
     steps:
@@ -273,23 +273,28 @@ signatures:
     causes:
       - cause: Dial access was just removed, and the router has not received the update.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
-        confirmed-by: [does not have dial access]
         if: {not-text: [api session token, does not match api session identity]}
       - cause: The client's API session token expired or was revoked.
         check: read the `error` field.
         if: {not-text: [does not have dial access, no api session token, does not match api session identity]}
       - cause: The router sent no API session token, or one that belongs to another identity.
         if: {text: [no api session token, does not match api session identity]}
+      - {id: api-session, if: {text: [api session token, does not match api session identity]}}
     steps:
       - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-        for: no-service-policy
+        for: [no-service-policy, not api-session]
       - repair: If Dial is N and access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.
         risky: true
+        for: not api-session
       - repair: If Dial is Y, restart the client to get a new API session. This drops its connections.
         run-on: the client's host
+        for: not api-session
+      - repair: Restart the client to get a new API session. This drops its connections.
+        run-on: the client's host
+        for: api-session
     see-also: The controller then logs `responded with error` with `invalid service` or `invalid api session`.
 
   - id: controller-cannot-check-access

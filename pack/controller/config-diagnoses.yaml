@@ -53,26 +53,35 @@ diagnoses:
     layer: process
     kind: fault
     severity: critical
-    summary: '{node} did not start because it found no database or cluster settings.'
+    summary: '{node} did not start because it found no `db` or `dataDir` setting.'
     cause: The controller ignores a setting that is misspelled, incorrectly indented or named for a different version.
-    resolved-summary: '{node} did not start because it found no database or cluster settings. It has since started.'
+    resolved-summary: '{node} did not start because it found no `db` or `dataDir` setting. It has since started.'
     causes:
       - id: required-configuration
         if: {text: [required configuration, required value, identity section not found, 'must provide [ctrl']}
+      - {id: data-dir, if: {text: [dataDir configuration missing]}}
+      - {id: signing-cert, if: {text: ['[edge.enrollment.cert]', '[edge.enrollment.key]']}}
     remedy:
       - check: Check whether the configuration has a `db`, `raft` or `cluster` section.
         command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
         run-on: '{node}'
-        for: not required-configuration
+        for: not required-configuration or data-dir
       - repair: >-
           Add a `cluster` section (`raft` before 1.4) with the original `dataDir`. For a standalone controller, add
           `db` with the original database file instead.
         run-on: '{node}'
         warning: do not use a different path, or the controller will start without its data.
-        for: not required-configuration
+        for: not required-configuration or data-dir
+      - repair: Add the original `dataDir` to the existing `cluster` section (`raft` before 1.4).
+        run-on: '{node}'
+        warning: do not use a different path, or the controller will start without its data.
+        for: data-dir
       - repair: Add the setting that the error names.
         run-on: '{node}'
-        for: required-configuration
+        for: [required-configuration, not signing-cert]
+      - repair: Set `cert` and `key` under `edge.enrollment.signingCert`. The error omits `signingCert` from the path.
+        run-on: '{node}'
+        for: signing-cert
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:

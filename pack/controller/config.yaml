@@ -400,7 +400,7 @@ signatures:
     causes:
       - A custom recovery build was run, as shown by `version` and `revision` in the startup message.
     steps:
-      - repair: Restart this controller.
+      - repair: Start this controller with an official build, so that it does not repeat the recovery and exit.
       - repair: Reset each of the other controllers and add it back.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on those controllers will be lost. Do not start them with their old data.

@@ -254,8 +254,6 @@ diagnoses:
         check: run `findmnt`.
       - cause: The configured path has changed.
         check: compare it with the previous config.
-      - cause: A different user owns the directory.
-        check: the error would be `permission denied`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     suppresses: [controller-panic, restart-loop]
     evidence: [db-folder-missing, db-open-failed, start-failed-config, raft-start-failed, panic-logged, go-panic, panic-at-start, controller-did-not-start, peer-conn-refused]

@@ -48,7 +48,7 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         run-on: the device
       - repair: If it does, pass the certificate and key to the enroll command.
-        command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the name of the token file}.json'
+        command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the token file without .jwt}.json'
         run-on: the device
       - repair: >-
           If it presents a proxy's certificate, switch the proxy to TLS passthrough, which briefly drops connections.
@@ -207,6 +207,7 @@ signatures:
           The request selects the signer with a `ziti-token-issuer-id` header, in which case the name claim is never
           read.
         check: only custom clients send this header.
+        if: {not-text: [identity id claim value was empty]}
       - {id: name-claim-value, if: {text: [name claim value was empty]}}
       - {id: identity-id-claim, if: {text: [identity id claim value was empty]}}
     steps:

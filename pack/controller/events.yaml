@@ -291,7 +291,8 @@ signatures:
         command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
         run-on: the controller's host, in the directory set in `events`
         for: not queue-full
-      - repair: Make the event file writable, free up space and set `maxbackups`. Otherwise, check the broker.
-        run-on: in the `events` configuration
+      - repair: >-
+          If events go to a file, make it writable, free up space and set its handler's `maxbackups` under `events`.
+          Otherwise, check the broker.
         warning: archive old event files before deleting them. They may be your only usage records.
     see-also: The network is unaffected.
