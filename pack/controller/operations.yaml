@@ -350,7 +350,7 @@ signatures:
         versions: '>=1.4'
 
   - id: quickstart-failed
-    title: Quickstart network failed to start or exited
+    title: Quickstart network hit a startup error or exited
     category: controllers
     severity: warning
     program: controller
@@ -367,9 +367,12 @@ signatures:
     harmless:
       - {when: {msg: ', retrying'}}
     meaning: >-
-      The preceding controller or router messages give the reason. Without `--home`, `ziti edge quickstart` deletes
-      the whole network on exit, even after a failed startup (`Removing temp directory at: …`).
+      Without `--home`, `ziti edge quickstart` deletes the whole network on exit, even after a failed startup
+      (`Removing temp directory at: …`).
     causes:
+      - id: root-ca-unreadable
+        cause: The quickstart cannot access its root CA certificate, and continues by trying to create a new CA.
+        if: {text: [could not check for root-ca]}
       - cause: An earlier quickstart is using port 1280 or 3022.
         check: run `ss -ltnp`.
       - cause: The address does not resolve to this host.
@@ -377,15 +380,22 @@ signatures:
         if: {state: dns-fails}
       - cause: The `--home` directory was created with different addresses or by another version.
         check: list the directory's contents.
+      - {id: node-failed, if: {not-text: [could not check for root-ca]}}
     steps:
+      - repair: If the error names a path, make it accessible to the user that runs the quickstart.
+        for: not node-failed
+      - check: Read the preceding controller or router messages, which give the reason.
+        for: not root-ca-unreadable
       - check: Check whether an earlier quickstart is using the ports.
         command: '@show-ports'
         run-on: this host
+        for: not root-ca-unreadable
       - repair: Retry with different ports and a new `--home` directory, which starts an empty network and keeps it.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
         run-on: this host
         warning: >-
           do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on exit.
+        for: not root-ca-unreadable
 
   - id: quickstart-address-not-read
     title: Quickstart could not read an address from its saved configuration

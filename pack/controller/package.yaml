@@ -37,7 +37,8 @@ signatures:
       - 'ERROR: %s.yml does not exist' # entrypoint.bash, 1.1 to 1.6
       - 'ERROR: %s.yaml does not exist'
     meaning: >-
-      The service's pre-start check found no `config.yml` in /var/lib/ziti-controller, so the controller never ran.
+      The service's pre-start check found `config.yml` in /var/lib/ziti-controller missing or empty, so the controller
+      did not start.
     causes:
       - cause: This is a new installation, and the bootstrap script was skipped or did not finish.
         check: run `ls -la /var/lib/ziti-controller/`.
@@ -79,7 +80,8 @@ signatures:
         confirmed-by: ['realpath: missing operand']
       - cause: The database file named in the error is missing or owned by another user.
         check: run `ls -l <file>`.
-        if: {not-text: ['realpath: missing operand']}
+        if: {not-text: ['realpath: missing operand', "database file '' is"]}
+      - {id: no-db, if: {text: ['realpath: missing operand', "database file '' is"]}}
     steps:
       - check: Check whether the configuration is clustered or standalone.
         command: "@read-config ziti-controller | grep -nE '^(db|cluster|raft):'"
@@ -93,6 +95,7 @@ signatures:
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
           latest backup.
         impact: stop
+        for: not no-db
       - repair: >-
           If the controller is clustered, disable the check with an empty `ExecStartPre=` under `[Service]`.
         command: sudo systemctl edit ziti-controller
@@ -206,7 +209,8 @@ signatures:
         if: {not-text: [something went wrong, root CA cert not found, root CA key not found]}
       - cause: A joining controller was not given the first controller's root CA certificate and key.
         check: run `ls root/certs root/keys` in the directory that `ZITI_CLUSTER_NODE_PKI` names.
-        confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
+        if: {text: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]}
+      - {id: root-ca-missing, if: {text: [root CA cert not found, root CA key not found]}}
     steps:
       - repair: Fix the preceding error, then rerun the script.
         for: something-went-wrong
@@ -220,7 +224,7 @@ signatures:
         warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
           it.
-        for: not something-went-wrong
+        for: not something-went-wrong or root-ca-missing
 
   - id: package-cluster-init-failed
     title: Controller bootstrap could not initialize the cluster
@@ -235,9 +239,11 @@ signatures:
       - 'ERROR: unable to determine controller MainPID for cluster init' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'ERROR: ZITI_PWD must be set to initialize the cluster with a default admin' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'WARN: systemd not available, skipping cluster initialization' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
-    meaning: The controller is configured, but it has no default administrator or cluster members, so no one can log in.
+    meaning: >-
+      The controller is configured. Unless it was initialized earlier, it has no default administrator or cluster
+      members, so no one can log in.
     causes:
-      - cause: The controller did not start in time.
+      - cause: The controller's CLI agent did not respond in time.
         check: run `journalctl -u ziti-controller`.
         confirmed-by: [agent did not become available]
       - cause: No administrator password was provided.

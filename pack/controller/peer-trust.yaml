@@ -379,17 +379,20 @@ diagnoses:
     headline: Controller certificate's SANs do not include {refusal.host}
     kind: fault
     severity: error
-    summary: The controller advertises {refusal.host}, but its certificate is valid only for {refusal.names}.
+    summary: >-
+      The controller advertises {refusal.host|an address}, but its certificate is valid only for
+      {refusal.names|other names, if any}.
     cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
     remedy:
       - repair: >-
-          If {refusal.host} is wrong, put one of the SANs in `ctrl.options.advertiseAddress` or `web`, and restart.
+          If {refusal.host|the address} is wrong, put one of the SANs in `ctrl.options.advertiseAddress` or `web`, and
+          restart.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
-      - repair: If the address is correct, reissue the certificate with {refusal.host} added to its SANs.
+      - repair: If the address is correct, reissue the certificate with {refusal.host|that address} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         impact: stop

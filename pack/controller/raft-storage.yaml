@@ -195,7 +195,7 @@ signatures:
       - repair: >-
           If this controller is the leader, transfer leadership or wait for the next snapshot to replace the corrupt
           one.
-      - check: Check whether the message keeps appearing, and that another member leads.
+      - check: Check that a different controller from the one with the corrupt snapshot is the leader.
         command: '@cluster list'
         run-on: another member, as root
       - repair: If this controller is a follower and keeps logging this, reset it and rejoin it.

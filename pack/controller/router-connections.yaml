@@ -220,14 +220,21 @@ signatures:
       The TLS handshake succeeded, but the controller's own certificate verification failed and it closed the
       connection. Older versions do not log the `routerId`.
     causes:
-      - The router's certificate has expired or a clock is wrong; the error shows both times.
-      - The signing CA was replaced, or the router belongs to a different network.
+      - cause: The router's certificate has expired or a clock is wrong; the error shows both times.
+        if: {not-text: [no certificates provided]}
+      - cause: The signing CA was replaced, or the router belongs to a different network.
+        if: {not-text: [no certificates provided]}
       - The peer is not a router, or a proxy is terminating TLS.
       - A router rejected a link for one of these reasons, if the message is in a router's log.
-    remedy: >-
-      If the clock is right and the router's own certificate has expired, see `zlog rules show recipe-enrol-router`.
-      For an unknown authority, enroll the router with this network. Add its CA to `identity.ca` only if that is this
-      network's own signing CA.
+      - {id: no-certificate, if: {text: [no certificates provided]}}
+    steps:
+      - repair: If a proxy terminates TLS in front of the control port, configure it for TLS passthrough.
+        for: no-certificate
+      - repair: >-
+          If the clock is right and the router's own certificate has expired, see `zlog rules show recipe-enrol-router`.
+          For an unknown authority, enroll the router with this network. Add its CA to `identity.ca` only if that is
+          this network's own signing CA.
+        for: not no-certificate
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'

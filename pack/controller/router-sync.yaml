@@ -218,17 +218,20 @@ signatures:
       - cause: The standalone controller's database is on a full or read-only disk.
         check: read `error`, and run `df -h` on the database's volume.
         if: {text: [could not load initial index]}
-      - cause: A database record is unreadable.
+      - id: record-unreadable
+        cause: A database record is unreadable.
         check: '`error` identifies the same record at every startup.'
         if: {text: [could not build initial data model]}
     steps:
       - check: Check whether the database's disk is full or read-only.
         command: df -h; ls -l {.dbfile|the database file}
         run-on: the controller's host
+        for: not record-unreadable
       - repair: If so, free space or restore write access, then start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
         warning: do not free space by deleting files in the controller's data directory; that would lose data.
+        for: not record-unreadable
       - repair: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
         command: '@stop ziti-controller'
         run-on: the controller's host
@@ -238,7 +241,7 @@ signatures:
           Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.
         command: sudo cp -aH {.dbfile|the database file} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
-      - prevent: Report the `error` to the OpenZiti maintainers before changing anything.
+      - repair: If a record is unreadable, report the `error` to the OpenZiti maintainers before changing anything.
         warning: restoring an older backup discards every change made since.
 
   - id: link-partner-not-verified
@@ -374,7 +377,7 @@ signatures:
     retried: {}
     meaning: >-
       The router was not notified that a peer connected, disconnected or changed address. Links to that peer may be
-      missing until a retry succeeds.
+      missing until a later update reaches the router.
     causes:
       - cause: The router's control channel is slow or has just dropped.
         check: look for `disconnected` or `heartbeat not received in time` in the controller's log.
@@ -386,7 +389,7 @@ signatures:
       - repair: Fix the database problem reported in `error`.
         for: record-unreadable
       - repair: Wait a minute for the controller to retry.
-        for: just-began
+        for: [just-began, not record-unreadable]
       - check: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
     see-also: Dials that have no other path fail with `can't route from A -> B`.
@@ -471,7 +474,14 @@ signatures:
         if: {text: [failed to parse config data]}
       - cause: The request was too long, so the controller closed the control channel.
         if: {text: [request too long]}
+      - id: no-error-logged
+        if: {text: [failed to marshal services list, failed to send services list, request too long]}
     steps:
       - repair: Fix the cause shown in `error`.
+        for: not no-error-logged
       - check: If the message names a service, inspect its configs.
         command: ziti edge list service configs {service}
+        for: not no-error-logged
+      - check: Check that the router is connected. If it is and the message recurs, report it as an OpenZiti bug.
+        command: ziti fabric list routers 'true limit none'
+        for: no-error-logged

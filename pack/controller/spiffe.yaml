@@ -233,13 +233,14 @@ diagnoses:
     layer: trust
     kind: fault
     severity: critical
-    summary: "{node}'s certificate has no URI SAN of the form `spiffe://<trust domain>/controller/<id>`."
+    summary: >-
+      {node}'s certificate has no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID.
     cause: >-
       A clustered controller is identified by that URI; without it, the controller fails to start or is rejected by
       its peers.
     resolved-summary: >-
-      {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>`, which a clustered
-      controller needs. The controller has since started.
+      {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID,
+      which a clustered controller needs. The controller has since started.
     remedy:
       - check: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"

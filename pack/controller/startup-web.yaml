@@ -378,8 +378,10 @@ signatures:
     causes:
       - cause: A duration has no unit, such as `5` instead of `5s`.
         confirmed-by: [missing unit in duration]
+        if: {not-text: [minRouterCost, must be at least, must be at most]}
       - cause: A number is quoted, or the value is not numeric.
         confirmed-by: [must be integer value]
+        if: {not-text: [Must be between 0, must be at least, must be at most]}
       - cause: The value is out of range.
         check: the error states the limit.
     steps:

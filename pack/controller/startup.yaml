@@ -76,7 +76,7 @@ signatures:
       With both `db:` and `cluster` set, a new controller bootstraps a cluster and imports that database. This failed
       and the controller exited. If the bootstrap itself completed, the next startup will not retry the import.
     causes:
-      - cause: The `db:` path is wrong.
+      - cause: No file exists at the `db:` path.
         if: {text: [source db not found]}
       - cause: The source database is empty or is the wrong file (2.x).
         if: {text: [source db has no default admin identity]}

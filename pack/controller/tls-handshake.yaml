@@ -166,7 +166,7 @@ signatures:
       The client requested a protocol that this port does not serve. Routers and peer controllers request `ziti-ctrl`;
       API clients request `h2` or `http/1.1`.
     causes:
-      - cause: A router or peer controller is dialing the web API port.
+      - cause: A router or peer controller is dialing a port with no control listener, such as the web API port.
         if: {text: [ziti-ctrl]}
       - cause: An API client is dialing the control port.
         if: {text: [h2, http/1.1]}
