@@ -230,10 +230,14 @@ signatures:
     steps:
       - repair: If a proxy terminates TLS in front of the control port, configure it for TLS passthrough.
         for: no-certificate
+      - check: Read the verification error at the end of the message.
+        for: not no-certificate
       - repair: >-
           If the clock is right and the router's own certificate has expired, see `zlog rules show recipe-enrol-router`.
           For an unknown authority, enroll the router with this network. Add its CA to `identity.ca` only if that is
           this network's own signing CA.
+        warning: re-enrolling invalidates the router's current certificate.
+        risky: true
         for: not no-certificate
     samples:
       match:
