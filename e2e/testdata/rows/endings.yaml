@@ -241,3 +241,13 @@ still-failing/host-backs-off:
     db1: [07:00 tunneler-starts db1 er2, 07:00 hosts wiki, 09:00 edge-lost er2, 09:01..09:20 edge-fails er2 -110/connection_timed_out]
   with: [dial-egress-offline ongoing 09:00- (asks for a log), '> client-edge-router-unreachable ongoing 09:01-', '> client-edge-router-lost unknown 09:00-']
   without: [dial-egress-offline unknown 09:00- (asks for a log), '> client-edge-router-unreachable unknown 09:01-', '> client-edge-router-lost unknown 09:00-']
+
+# The link from er1 is back and a dial succeeds, but er3 is still backing off.
+still-down/other-link:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:01..09:20 dial-fails wiki can't_route_from_er1_->_er2]
+    batch: [09:21..09:23 tunnel-works wiki]
+    er1: [07:00 router-starts er1, 09:00..09:20 link-fails er2 i/o_timeout, 09:20:30 link-back er2, 09:23 router-runs]
+    er3: [07:00 router-starts er3, 09:00..09:18/2m link-fails er2 i/o_timeout]
+  with: [dial-no-path ongoing 09:00-, '> link-dial-fails ongoing 09:00-']
+  without: [dial-no-path over 09:00-09:20:30, '> link-dial-fails over 09:00-09:20:30']

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
@@ -121,7 +122,23 @@ func hasLeaderAgain(s *Snapshot, t *Trouble) bool {
 	isStillSeeking := witness.IsProven() && witness.Leaderless
 	leader := s.Find(s.Leader)
 	wasElected := leader != nil && leader.IsProven() && !leader.Role.Since.Before(t.Last)
-	return s.HasLeader() && !isStillSeeking || wasElected || !s.LastWrite.Before(t.Last)
+	isImplied := s.HasLeader() && !isStillSeeking && !s.restsOnFreshStarts()
+	return isImplied || wasElected || !s.LastWrite.Before(t.Last)
+}
+
+// restsOnFreshStarts reports whether every voter that seems to have a leader started so late that the logs end before
+// its first election would be due.
+func (s *Snapshot) restsOnFreshStarts() bool {
+	var end time.Time
+	for _, st := range s.witnesses {
+		if st.HasLog {
+			end = event.Later(end, st.member.node.Last)
+		}
+	}
+	return !slices.ContainsFunc(s.witnesses, func(st *Status) bool {
+		isFresh := st.Process != nil && st.Process.StartLine() != nil && end.Sub(st.Process.From) < maxElectionPause
+		return st.hasLeader() && !isFresh
+	})
 }
 
 // isLastingLoss rules out an election, and the start of a stopped cluster, whose first member waits for the others.

@@ -137,13 +137,43 @@ func (c *Open) openFailures(failedDials []*event.Match) (all [][]*event.Match) {
 		}
 	}
 	for _, id := range textutil.SortedKeys(bySignature) {
-		lines := bySignature[id]
-		if c.Scope.Rules.Signature(id) != nil && (counts[id] || len(health.Attempts(lines)) >= minAttempts) {
+		lines := c.withOtherControllers(bySignature[id])
+		if c.Scope.Rules.Signature(id) != nil && (counts[id] || c.isRepeated(lines)) {
 			all = append(all, slices.SortedStableFunc(slices.Values(lines), event.ByTime))
 		}
 	}
 	slices.SortStableFunc(all, c.byDistanceFromCause)
 	return all
+}
+
+// withOtherControllers adds to the open failures of a controller the recent ones of its peers, which have not recovered
+// either. Clients spread their requests, so each log has only some attempts.
+func (c *Open) withOtherControllers(lines []*event.Match) []*event.Match {
+	last := lines[len(lines)-1]
+	isController := func(m *event.Match) bool { return c.Scope.Node(m.Node).Kind == diagnosis.Controller }
+	if !isController(last) || c.Scope.Peer(last) != "" { // a connection is the affair of its two ends
+		return lines
+	}
+	for _, e := range c.Unsettled {
+		if e.End.IsRecovery() || last.At.Sub(e.Last) > event.Related || c.isOpen(e) {
+			continue
+		}
+		lines = append(lines, generic.Filter(e.Lines, func(m *event.Match) bool {
+			return m.Signature == last.Signature && m.Node != last.Node && isController(m)
+		})...)
+	}
+	return lines
+}
+
+// isRepeated reports whether some lines are more than an accident and its retry. Two attempts are enough if no restart
+// explains their network error: it names a cause, such as DNS, or they are minutes apart.
+func (c *Open) isRepeated(lines []*event.Match) bool {
+	attempts := health.Attempts(lines)
+	if len(attempts) != 2 {
+		return len(attempts) >= minAttempts
+	}
+	class := c.reasonOf(lines).Class
+	return class.NamesCause() || class != "" && attempts[1].Sub(attempts[0]) > health.RetryGap
 }
 
 // errorsAt returns what the signatures of warnings and errors matched in the lines of some traced dials.
