@@ -20,6 +20,9 @@ import (
 // unknown messages by relevance. It also returns the rules that could be neither confirmed nor ruled out.
 func FromLogs(s *finding.Scope) (all []*finding.Candidate, undecided []diagnosis.Unassessed) {
 	for _, e := range s.Evaluate() {
+		if isAboutAnotherProgram(s, e) {
+			continue
+		}
 		if len(e.Subjects) > 0 {
 			all = append(all, fromRule(s, e))
 		} else if len(e.Missing) > 0 {

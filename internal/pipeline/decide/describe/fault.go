@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -212,10 +213,21 @@ func faultValues(c *finding.Linked) map[string]string {
 	}
 	for _, e := range fault.Place.Sorted() {
 		values["host"] = cmp.Or(values["host"], e.Host)
-		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), ""))
+		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), programOn(c, e)))
 	}
 	values[".unit"] = values["unit"]
 	return values
+}
+
+// programOn returns the program that a tunneler runs, if it logged the last line of c, or else "". Only
+// ziti-edge-tunnel has a packaged unit.
+func programOn(c *finding.Linked, node *inventory.Entity) string {
+	if last := c.LastLine(); node.Kind == inventory.Tunneler && last.Node == node.Name {
+		if e := finding.Parse(last.Text); e.Program == "tunnel" || e.Program == "sdk" {
+			return e.Program
+		}
+	}
+	return ""
 }
 
 // failingAddress returns the address that most of some failing connections have. It may have changed as they began.

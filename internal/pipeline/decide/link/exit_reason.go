@@ -35,15 +35,20 @@ func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process
 	loops := map[string][]*process.CrashLoop{}
 	for _, m := range lines {
 		loop := c.Scope.History.PeriodsOf(m.Node).At(m.LastAt).Loop()
-		if loop == nil || loop.Line == nil {
-			continue
-		}
 		isFatal := m.Level == event.LevelFatal || c.Signature.Severity == diagnosis.Critical
-		if m.Position() == loop.Line.Position() || isFatal && m.Coincides(loop.Line) {
+		if loop != nil && isAtLastExit(m, loop, isFatal) {
 			loops[m.Node] = append(loops[m.Node], loop)
 		}
 	}
 	return loops
+}
+
+// isAtLastExit reports whether m is the line of the last exit in a loop or, if isFatal is set, coincides with it.
+func isAtLastExit(m *event.Match, loop *process.CrashLoop, isFatal bool) bool {
+	if loop.Line == nil { // the panic that followed went to another stream
+		return isFatal && m.LastAt.Sub(loop.Last).Abs() <= event.Simultaneous
+	}
+	return m.Position() == loop.Line.Position() || isFatal && m.Coincides(loop.Line)
 }
 
 // exitedAtLayer reports whether a node logged, at about a time, the fatal failure of an operation at a layer. That line
