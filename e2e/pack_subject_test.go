@@ -23,7 +23,13 @@ func TestInnerError_UnknownOneDropsUsualCauses(t *testing.T) {
 		if !m.UnknownError || sig.Class != "" || matchesPattern(`(?i)pars|valid|dec[or]|unmarshal|verif`, msg) {
 			return
 		}
-		if checked++; len(m.Causes) > 0 {
+		// A cause that the wrapper's own words select may remain, as a possible one.
+		isUsual := func(c rules.Cause) bool {
+			return c.Confirmed || !slices.ContainsFunc(sig.Causes.Get(), func(own rules.Cause) bool {
+				return own.Cause == c.Cause && (len(own.ConfirmedBy) > 0 || own.If != nil && len(own.If.Text) > 0)
+			})
+		}
+		if checked++; slices.ContainsFunc(m.Causes, isUsual) {
 			t.Errorf("%s: %q has the causes %v", sig.ID, msg, m.Causes)
 		}
 	})

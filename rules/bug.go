@@ -66,6 +66,8 @@ func (b *Bug) DescribeCauseAndFix(version string) string {
 	verb := "is"
 	if !b.Explains(version) {
 		verb = "may be"
+	} else if !b.IsConclusive() { // the version has the bug, but the line has other causes too
+		verb = "is probably"
 	}
 	switch {
 	case b.IsAbsentFrom(version):

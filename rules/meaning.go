@@ -179,11 +179,15 @@ func (l *LineContext) addAdvice(m *Meaning, confirmed, possible []Cause, namesCa
 	s, sig, r := l.set, m.Signature, m.Reason
 	steps, first := l.selectSteps(l.withOwnUnit(l.offered(sig.Steps.Get())), lineAdvice)
 	inner := foreseen
-	if len(confirmed) == 0 && !l.hasStepForLine(steps) {
+	if len(confirmed) == 0 {
 		inner = l.judgeInnerError(sig, r)
 	}
 	m.UnknownError = inner == unknownCause || inner == unknownDetail
 	switch {
+	case l.hasStepForLine(steps): // the wrapper's own words choose the advice
+		if inner == unknownCause {
+			possible = l.suggestedCauses(sig)
+		}
 	case inner == foreseen || inner == unknownDetail:
 	case len(possible) == 0: // the steps of a rule without causes presume none
 	case s.mayLeaveDamage(sig, steps):

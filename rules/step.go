@@ -77,7 +77,8 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		Do: s.Do, Command: s.Command, Machine: s.RunOn, Danger: s.Warning, Versions: s.Versions,
 		Impact: s.Impact, Member: s.Member, Purpose: s.Purpose, Risky: s.Risky,
 		OpenPlatform: len(open.Platform) > 0, AsksRunning: s.isFor(Stopped) && !acts, AsksList: s.asksForList(),
-		Conditional: s.isConditional(), Introduces: s.introducesRecipe(), Upgrades: strings.HasPrefix(s.Do, "Upgrade"),
+		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
+		Introduces: s.introducesRecipe(), Upgrades: strings.HasPrefix(s.Do, "Upgrade"),
 	}
 	open.applyTo(&st)
 	if s.LastResort != "" {

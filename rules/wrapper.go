@@ -48,7 +48,7 @@ func (l *LineContext) causesOf(sig *Signature) (confirmed, possible []Cause) {
 	if bare.Text = sig.Wrapper(l.Text); bare.Text == "" {
 		return confirmed, possible
 	}
-	suggested, _ := bare.classifyCauses(sig.Causes.Get())
+	suggested := bare.suggestedCauses(sig)
 	for i, c := range slices.Backward(confirmed) {
 		if slices.ContainsFunc(suggested, func(s Cause) bool { return s.Cause == c.Cause }) {
 			c.Confirmed = false
@@ -59,4 +59,13 @@ func (l *LineContext) causesOf(sig *Signature) (confirmed, possible []Cause) {
 		confirmed[0].Confirmed = true
 	}
 	return confirmed, possible
+}
+
+// suggestedCauses returns the causes of a signature that the words of the line point to, as possible ones.
+func (l *LineContext) suggestedCauses(sig *Signature) []Cause {
+	suggested, _ := l.classifyCauses(sig.Causes.Get())
+	for i := range suggested {
+		suggested[i].Confirmed = false
+	}
+	return suggested
 }

@@ -14,11 +14,15 @@ diagnoses:
     resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}
+      - {id: no-version, if: {text: [config version]}}
     remedy:
+      - repair: 'If this is the right file and it is complete, set an unindented `v: 3` at the top.'
+        run-on: '{node}'
+        for: no-version
       - repair: Correct the line or setting that the error names.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
-        for: not nil-not-string
+        for: not nil-not-string or no-version
       - repair: Fill in the setting that has no value.
         run-on: '{node}'
         warning: for `db` or `dataDir`, use the previous path, or the controller will start without its data.

@@ -211,10 +211,15 @@ diagnoses:
     cause: The path is set in the controller's configuration file.
     causes:
       - {id: permission-denied, if: {text: [permission denied]}}
+      - {id: signer, if: {text: ['[edge.enrollment.']}}
     remedy:
+      - repair: Correct the path under `edge.enrollment.signingCert`, or restore the file from a backup.
+        run-on: '{node}'
+        warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
+        for: [signer, not permission-denied]
       - repair: Correct the path, or restore the file from a backup.
         run-on: '{node}'
-        for: not permission-denied
+        for: not permission-denied or signer
       - repair: Give the service user read access to the file and its directories.
         run-on: '{node}'
         warning: do not make a private key world-readable.
@@ -222,7 +227,7 @@ diagnoses:
       - repair: If a server or client certificate is lost, reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
-        for: not permission-denied
+        for: not permission-denied or signer
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:

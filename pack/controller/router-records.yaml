@@ -209,6 +209,10 @@ signatures:
         if: {text: [must be unique]}
       - cause: The leader had no certificate for that peer.
         if: {text: [no server certificate provided]}
+      - id: apply-timed-out
+        cause: This controller did not apply the change in time.
+        headline: Controller timed out waiting to apply a change to the controller list
+        if: {text: ['"error":"timed out"', 'error=[timed out]', 'error="timed out"']}
       - {id: name-must-unique, if: {text: [name must be unique]}}
     steps:
       - check: Check that the cluster has a leader and that all controllers run the same version.

@@ -34,7 +34,8 @@ signatures:
         check: the kernel log would show an OOM kill at that time.
       - cause: An operator, a liveness probe or a stop timeout killed the process.
     steps:
-      - restore: Start the process if it has not restarted automatically.
+      - restore: Check whether the process has restarted, and start it if not.
+        command: systemctl status 'ziti*'
         run-on: '{.at|the affected host}'
         for: stopped
       - investigate: Check the kernel log for an OOM kill.
@@ -65,7 +66,8 @@ signatures:
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
     steps:
-      - restore: Start the process if it has not restarted automatically.
+      - restore: Check whether the process has restarted, and start it if not.
+        command: systemctl status 'ziti*'
         run-on: '{.at|the affected host}'
         for: stopped
       - prevent: If the crash recurs, upgrade to the latest version.

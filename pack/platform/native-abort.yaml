@@ -39,7 +39,8 @@ signatures:
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
     steps:
-      - restore: Start the process if it has not restarted automatically.
+      - restore: Check whether the process has restarted, and start it if not.
+        command: systemctl status 'ziti*'
         run-on: '{.at|the affected host}'
         for: stopped
       - prevent: Upgrade to the latest version.

@@ -46,10 +46,9 @@ recipes:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: the affected host
-      - do: If it crashes again, upgrade to the latest version, which may fix the bug.
       - do: >-
-          Search the OpenZiti issues for {function|the first OpenZiti function in the stack trace} to find a
-          workaround. If there is no issue, open one with the full stack trace.
+          Search the OpenZiti issues for {function|the first OpenZiti function in the stack trace}, and upgrade if a
+          later version has a fix. If there is no issue, open one with the full stack trace.
 
   - id: recipe-copy-model
     title: Back up a running controller's database

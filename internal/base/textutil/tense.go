@@ -16,8 +16,8 @@ var (
 	stillTrue = regexp.MustCompile(
 		`^The (error|message) |\b(requires|must|since|now|shows?|says?|means|suggests|recovered)\b`)
 
-	irregularPast = strings.Fields("was were had could Could did became began fell found gave got kept left lost made " +
-		"met ran saw sent shut took went wrote")
+	irregularPast = strings.Fields("was were had could Could did became began fell found gave got kept left lost " +
+		"made met ran saw sent shut took went wrote")
 	determiners      = strings.Fields("a an the every each its their no new of")
 	beforeInfinitive = strings.Fields("not to may must can cannot could will would")
 )

@@ -32,6 +32,7 @@ type Step struct {
 	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
+	StartsStopped bool   `json:"-"` // it starts the process on Machine, if that has stopped
 	AsksList      bool   `json:"-"` // it prints a list that zlog can read, and that decides a cause
 	Upgrades      bool   `json:"-"` // it asks for a newer version
 	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows

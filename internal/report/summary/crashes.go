@@ -132,8 +132,11 @@ func (a *Answer) describeCrash(crash diagnosis.Crash) string {
 	if crash.Restarted {
 		since = " and restarted"
 	}
-	return fmt.Sprintf(`%s%s%s: "%s" (%s:%d).`, what, when, since, crashMessage(crash.Text),
-		path.Base(filepath.ToSlash(crash.Source)), crash.Line)
+	// The value of a panic from the logger is only a pointer to the previous message.
+	if message := crashMessage(crash.Text); !rules.ParseFailure(&event.Event{Msg: message}).IsLogrusPanic() {
+		since += `: "` + message + `"`
+	}
+	return fmt.Sprintf("%s%s%s (%s:%d).", what, when, since, path.Base(filepath.ToSlash(crash.Source)), crash.Line)
 }
 
 // crashMessage returns the message of a crash without its stack trace.

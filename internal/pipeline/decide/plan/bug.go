@@ -60,7 +60,12 @@ func withVersionCheck(steps []diagnosis.Step, bug *rules.Bug) []diagnosis.Step {
 		", which is in "+bug.WithProduct(textutil.And(bug.Fixed))+".")
 }
 
-// withFix inserts an instruction as the second step, because a fix belongs on the first screen.
+// withFix inserts an instruction as the second step, because a fix belongs on the first screen. It keeps a check
+// together with the step that depends on its result.
 func withFix(steps []diagnosis.Step, do string) []diagnosis.Step {
-	return slices.Insert(steps, min(len(steps), 1), diagnosis.Step{Do: do, Purpose: diagnosis.ToPrevent})
+	at := min(len(steps), 1)
+	if len(steps) > 1 && steps[0].Purpose.Looks() && steps[1].Conditional && steps[1].Recipe == nil {
+		at = 2
+	}
+	return slices.Insert(steps, at, diagnosis.Step{Do: do, Purpose: diagnosis.ToPrevent})
 }

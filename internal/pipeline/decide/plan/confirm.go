@@ -69,9 +69,10 @@ func (d *draft) confirmation() []diagnosis.Step {
 	return d.recipeSteps(confirmRecipe, values)
 }
 
-// operation returns what failed, such as "enroll an identity", or "" if the rule does not say.
+// operation returns what failed, such as "enroll an identity", or "" if the rule does not say. The operation of
+// a supervisor's line, such as "stay running", is nothing that the reader could attempt.
 func (d *draft) operation() string {
-	if sig := d.Finding.Signature; sig != nil {
+	if sig := d.Finding.Signature; sig != nil && sig.Program != "deployment" {
 		return sig.Operation
 	}
 	return ""

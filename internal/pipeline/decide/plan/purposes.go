@@ -219,6 +219,12 @@ func repeats(st, earlier diagnosis.Step) bool {
 	if st.Purpose == diagnosis.ToConfirm {
 		return earlier.Purpose == diagnosis.ToConfirm
 	}
+	addsNothingToStart := st.Danger == "" && (st.Command == "" || st.Command == earlier.Command)
+	wasStarted := earlier.StartsStopped && earlier.Purpose == diagnosis.ToRestore &&
+		(earlier.Machine == st.Machine || earlier.Machine == "")
+	if st.StartsStopped && wasStarted && addsNothingToStart {
+		return true // each line about a crash has its own words for this step
+	}
 	if earlier.Command != st.Command || earlier.Machine != st.Machine || earlier.Versions != st.Versions {
 		return false
 	}
