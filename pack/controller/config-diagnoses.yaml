@@ -14,7 +14,7 @@ diagnoses:
     resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}
-      - {id: no-version, if: {text: [config version]}}
+      - {id: no-version, cause: "The file has no top-level `v: 3`.", if: {text: [config version]}}
     remedy:
       - repair: 'If this is the right file and it is complete, set an unindented `v: 3` at the top.'
         run-on: '{node}'
@@ -47,6 +47,10 @@ diagnoses:
         confidence: certain
         summary: '{node} did not start because a setting such as `dataDir`, `db` or `ctrl.listener` has no value.'
         steps: [{see: config-nil-text, at: node, as: bad, where: {major: "!"}}]
+      - name: wrong config version
+        confidence: certain
+        summary: '{node} could not load its configuration and did not start.'
+        steps: [{see: start-failed-config, at: node, as: bad, where: {error: "~config version"}}]
       - {name: invalid Raft timeouts, confidence: certain, steps: [{see: raft-timing-invalid, at: node, as: bad}]}
       - {name: conflicting settings, confidence: certain, steps: [{see: [edge-address-not-found, advertise-unparsable, xweb-binding-unknown], at: node, as: bad}]}
       - {name: panic while loading the configuration, confidence: possible, headline: '{node|This controller} failed to start: the cause may be its configuration file', summary: '{node} did not start ({bad.error}).', steps: [{see: panic-config, at: node, as: bad, where: {error: "!~x509: "}}, {absent: [spiffe-bad-path, no-spiffe-self, spiffe-subject-mismatch, spiffe-multiple-uris, trust-domain-panic, identity-load-failed, identity-file-unreadable, no-db-section, no-datadir, no-advertise-config, config-nil-text, config-section-missing, config-file-unreadable, db-open-failed], at: node}]}

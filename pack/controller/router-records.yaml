@@ -219,6 +219,9 @@ signatures:
         command: '@cluster list'
         run-on: the controller's host
       - repair: If the versions differ, finish the upgrade. The cluster is read-only until then.
+        for: not apply-timed-out
+      - repair: If this controller's disk or its connection to the leader is slow, relieve it.
+        for: apply-timed-out
       - repair: >-
           Reissue one of the two controllers' server certificates with a unique common name (`--server-name`), keeping
           the same CA, SANs and SPIFFE ID.
@@ -235,6 +238,7 @@ signatures:
           connections until it is back.
         impact: stop
         member: '{.another}'
+        for: not apply-timed-out
     see-also: >-
       `ziti fabric list controllers` (1.4 and later) and `GET /edge/client/v1/controllers` show the list. A
       certificate renewed at runtime does not reach peers until a restart (open bug openziti/ziti#4116).

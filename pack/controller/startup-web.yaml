@@ -95,7 +95,7 @@ signatures:
       Version 2.0.3 checks `l2.host.v1` and `l2.intercept.v1` only after migrating it. See openziti/ziti#3464.
 
   - id: web-port-not-opened
-    title: Controller cannot open a web listener port
+    title: Controller cannot open or serve a web listener port
     category: controllers
     severity: critical
     program: controller
@@ -104,7 +104,7 @@ signatures:
       - 'error creating listener for server: %s at %s, %s' # xweb/v3 server.go:194, from 2.0.0
       - 'error running server: %s at %s, %s' # xweb/v3 server.go:198, from 2.0.0
     meaning: >-
-      The listener for a `web` entry failed to bind. In 2.0 and later, the controller then panics with `invalid memory
+      A `web` entry is not being served. If its listener failed to bind, 2.0 and later then panic with `invalid memory
       address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
     causes:
       - id: address-already-in
@@ -121,21 +121,29 @@ signatures:
       - cause: The `interface` address does not belong to this host.
         check: run `ip addr`.
         confirmed-by: [cannot assign requested address]
+        if: {not-text: [error running server]}
       - id: permission-denied
         cause: The service lacks permission to bind a port below 1024.
         check: run `systemctl show ziti-controller -p AmbientCapabilities`.
         if: {text: [permission denied]}
       - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
+      - {id: stopped-serving, if: {text: [error running server]}}
     steps:
+      - repair: Fix the error at the end of the message, which stopped the listener, and restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: any other listeners of this controller are unavailable during the restart.
+        impact: stop
+        for: stopped-serving
       - check: Find the process listening on the `interface` port, usually 1280.
         command: '@show-port {.port}'
         run-on: the controller's host
-        for: not permission-denied or cannot-assign-requested
+        for: not permission-denied or cannot-assign-requested or stopped-serving
       - check: If it is another controller, determine which one has the correct config and data before stopping either.
         command: '@status {.pid|the process ID}'
         run-on: the controller's host
         warning: stopping the wrong controller takes down the working network.
-        for: not permission-denied or cannot-assign-requested
+        for: not permission-denied or cannot-assign-requested or stopped-serving
       - repair: >-
           If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
           panic is only a side effect.
@@ -143,7 +151,7 @@ signatures:
         run-on: the controller's host
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
-        for: not permission-denied
+        for: not permission-denied or stopped-serving
       - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
         run-on: the controller's host

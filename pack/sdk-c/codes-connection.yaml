@@ -203,12 +203,12 @@ signatures:
       - connection is closed # ziti-sdk-c/library/errors.c
     harmless-note: For an established connection, this is a normal close.
     retried: {}
-    meaning: The edge router or the hosting application rejected the dial (error -24).
+    meaning: The dial was rejected or interrupted, or the connection had already closed (error -24).
     causes:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
       - cause: The edge router connection dropped during the dial, as shown by a preceding `failed to connect [`.
     steps:
-      - investigate: Troubleshoot the error after `reason=` in the preceding log line.
+      - investigate: Troubleshoot the error in the preceding `failed to connect` line, if there is one.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
 

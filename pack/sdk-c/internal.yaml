@@ -233,7 +233,7 @@ signatures:
       - cause: An interrupted enrollment left an empty or partial file.
         check: run `ls -l <identity>.json`.
       - cause: The file was moved and still references the old certificate and key paths.
-      - cause: The certificate was replaced without its key.
+      - cause: The certificate does not match the private key.
         confirmed-by: [no certificate matching the private key, leaf certificate matching, cert/key mismatch]
       - id: no-controller-url
         cause: The file has no controller URL in `ztAPI`.
