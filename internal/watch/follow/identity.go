@@ -178,8 +178,11 @@ func (l *Ledger) carryOver(a assignment, ds []diagnosis.Diagnosis) {
 		ended, x := &ds[i], a.owner[&ds[i]]
 		for k := 0; x != nil && x.Open && k < len(ds); k++ {
 			next, tracked := &ds[k], a.owner[&ds[k]]
-			isUnreported := tracked == nil || tracked.partOf == x
-			if isUnreported && prolongs(ended, next) && !x.isOutgrownBy(next) {
+			takesOver := tracked == nil && prolongs(ended, next)
+			if tracked != nil && tracked.partOf == x {
+				takesOver = ended.Status == diagnosis.Resolved && next.Status != diagnosis.Resolved
+			}
+			if takesOver && !x.isOutgrownBy(next) {
 				former := l.add(ended.ID)
 				former.Last, former.Newest.Time = *ended, latestEvidenceTime(ended)
 				a.owner[ended], a.owner[next] = former, x

@@ -47,6 +47,8 @@ func TestLedger_OneOutageIsOneAlert(t *testing.T) {
 	tail.Evidence = []diagnosis.Evidence{{Time: tail.Last}}
 	whole, part := first, failing("b", "crm", 300)
 	whole.Last.Time = at(600)
+	killed, away := failing("a", "crm", 0), failing("b", "wiki", 3)
+	killed.Place, away.Place, away.Layer = []string{"ctrl1", "ctrl2"}, []string{"ctrl2"}, "raft"
 	const once, twice = "0s open a, 3s update a, 9s resolved a", "0s open a, 3s resolved a, 3s open b"
 	type all = [][]diagnosis.Diagnosis
 	for name, c := range map[string]struct {
@@ -60,6 +62,7 @@ func TestLedger_OneOutageIsOneAlert(t *testing.T) {
 		"a part is split off": {
 			all{{whole}, {whole, part}, {ended, over(part, 900)}, {ended, over(part, 900)}}, "0s open a, 6s resolved a",
 		},
+		"a member is split off": {all{{killed}, {over(killed, 900), over(away, 900)}}, "0s open a, 3s resolved a"},
 		"that part lasts longer": {
 			all{{whole}, {whole, part}, {ended, part}, {ended, over(part, 1800)}, {ended, over(part, 1800)}},
 			"0s open a, 6s update a, 9s resolved a",

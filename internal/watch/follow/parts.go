@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // noteParts finds the findings that the diagnosis has split off an open incident, which has paged for their failures
@@ -34,10 +35,19 @@ func (l *Ledger) noteParts(a assignment, ds []diagnosis.Diagnosis) {
 	}
 }
 
-// hasReported reports whether the last event of inc had all the services of d, and the time at which d began.
+// hasReported reports whether the last event of inc covered d: it had the start of d and all its services, or it began
+// together with d and had all its cluster members at fault.
 func (inc *Incident) hasReported(d *diagnosis.Diagnosis) bool {
-	services, reported := d.Identity().Services, inc.Last.Identity().Services
+	was, now := inc.Last.Identity(), d.Identity()
 	beganWithin := !d.From.Before(inc.Last.From.Time) && d.From.Before(inc.Last.Last.Time)
-	return beganWithin && len(services) > 0 &&
-		generic.Every(services, func(name string) bool { return slices.Contains(reported, name) })
+	if beganWithin && includesAll(was.Services, now.Services) {
+		return true
+	}
+	beganTogether := !d.From.IsZero() && d.From.Sub(inc.Last.From.Time).Abs() <= event.Nearby
+	return beganTogether && len(now.Members) > 0 && includesAll(was.Places, now.Places)
+}
+
+// includesAll reports whether there are some names, and all are in a list.
+func includesAll(list, names []string) bool {
+	return len(names) > 0 && generic.Every(names, func(name string) bool { return slices.Contains(list, name) })
 }
