@@ -251,3 +251,25 @@ still-down/other-link:
     er3: [07:00 router-starts er3, 09:00..09:18/2m link-fails er2 i/o_timeout]
   with: [dial-no-path ongoing 09:00-, '> link-dial-fails ongoing 09:00-']
   without: [dial-no-path over 09:00-09:20:30, '> link-dial-fails over 09:00-09:20:30']
+
+# The router has its control channel and its terminator back, but no link yet.
+still-down/no-link:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:01..09:20 dial-fails wiki service_id-wiki_has_no_online_terminators_for_instanceId]
+    ctrl1:
+      - 07:00 controller-starts ctrl1
+      - 07:00 router-accepted er2
+      - 07:00 terminator-created er2 wiki
+      - 09:00 router-disconnected er2
+      - 09:20:15 router-accepted er2
+      - 09:20:16 terminator-created er2 wiki
+    er2: [07:00 router-starts er2, 09:00..09:19 link-fails er1 i/o_timeout, 09:23 router-runs]
+  with: [dial-egress-offline ongoing 09:00-, '> link-dial-fails ongoing 09:00-']
+  without: [dial-egress-offline over 09:00-09:20:15, '> link-dial-fails over 09:00-09:20:15']
+
+# A user gives up for nine minutes after ten dials.
+still-failing/user-pauses:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:06/40s no-terminator wiki, 09:15 tunneler-runs]
+  with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+  without: [dial-nobody-hosts unknown 09:00- (asks for a log)]
