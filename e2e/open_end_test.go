@@ -39,3 +39,11 @@ func TestOpenEnd_StartAloneRestoresNoQuorum(t *testing.T) {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
+
+// Logins fail for ten minutes. After a pause, a router is restarted, and the next login fails too.
+func TestOpenEnd_RestartExcusesNoEarlierOutage(t *testing.T) {
+	t.Parallel()
+	if got := incidentsOf(diagnoseJSON(t, "", "e2e/testdata/restart-in-pause")); !strings.HasSuffix(got, " ongoing") {
+		t.Errorf("%q, want an ongoing incident", got)
+	}
+}

@@ -224,13 +224,23 @@ func (r *Retries) findEpisodes(tl *Track, ms []*event.Match) (episodes, isolated
 func (r *Retries) excuseExpected(episodes []Outage) []Outage {
 	rest := episodes[:0]
 	for i := range episodes {
-		if r.Expected(&episodes[i]) {
+		if r.Expected(&episodes[i]) && !r.resumesOutage(&episodes[i], rest) {
 			r.excused = append(r.excused, episodes[i])
 		} else {
 			rest = append(rest, episodes[i])
 		}
 	}
 	return rest
+}
+
+// resumesOutage reports whether e has not ended, and only a short pause separates it from an outage, the last of the
+// earlier episodes. A restart in that pause excuses nothing, because the failure was there before it.
+func (r *Retries) resumesOutage(e *Outage, earlier []Outage) bool {
+	if len(earlier) == 0 || e.End != Open {
+		return false
+	}
+	outage := &earlier[len(earlier)-1]
+	return outage.End == Silence && e.From.Sub(outage.Last) <= event.Related && r.exceedsLimit(outage)
 }
 
 // goesOn reports whether e is more than an isolated failure.
