@@ -42,6 +42,9 @@ func (s *Set) Misspellings() ValidationErrors {
 		for _, c := range sig.Capture {
 			known[c.Name] = true
 		}
+		for i := range sig.Texts {
+			addWords(known, sig.Texts[i].Values...)
+		}
 		check(sig.pos, sig.ID, known, signatureTexts(sig)...)
 	}
 	for _, dg := range s.Diagnoses {

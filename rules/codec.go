@@ -65,7 +65,7 @@ type selfPacker interface {
 }
 
 // selfPackerVersion must be incremented whenever the encoding of a selfPacker changes.
-const selfPackerVersion = "2 "
+const selfPackerVersion = "3 "
 
 // A codec encodes and decodes values of one type. It ignores unexported struct fields.
 type codec struct {

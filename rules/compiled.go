@@ -183,7 +183,7 @@ func (l *Lazy[T]) pack(p *packer) { p.writeStrings(l.data) }
 func (l *Lazy[T]) unpack(u *unpacker) { l.data = u.readString() }
 
 func (t *Text) pack(p *packer) {
-	p.writeStrings(t.Text, t.File, t.Level, t.Quote)
+	p.writeStrings(t.Text, t.File, t.Level, t.Quote, strings.Join(t.Values, " "))
 	p.writeInt(strings.Index(t.Text, t.anchor))
 	p.writeInt(len(t.anchor))
 	p.writeBool(t.AtEnd)
@@ -192,6 +192,9 @@ func (t *Text) pack(p *packer) {
 
 func (t *Text) unpack(u *unpacker) {
 	t.Text, t.File, t.Level, t.Quote = u.readString(), u.readString(), u.readString(), u.readString()
+	if names := u.readString(); names != "" {
+		t.Values = strings.Split(names, " ")
+	}
 	at := u.readInt()
 	t.anchor = t.Text[at : at+u.readInt()]
 	t.AtEnd, t.Generic = u.readBool(), u.readBool()

@@ -38,6 +38,16 @@ func Substitute(text string, value ValueFunc) string {
 // A ValueFunc returns the value of a placeholder name, or "" if it is unknown.
 type ValueFunc func(name string) string
 
+// FirstKnown returns a ValueFunc that takes each value from preferred or, failing that, from fallback.
+func FirstKnown(preferred, fallback ValueFunc) ValueFunc {
+	return func(name string) string {
+		if v := preferred(name); v != "" {
+			return v
+		}
+		return fallback(name)
+	}
+}
+
 // First returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
 // an address. NAME.function (formerly NAME.words) and NAME.called are the qualified and the bare name of the first
 // function of a stack.

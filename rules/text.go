@@ -20,6 +20,8 @@ type Text struct {
 	Generic bool   `yaml:"generic,weak"` // match only if no other text does
 	Quote   string `yaml:"quote"`        // the name by which other rules quote it; its wordings share one
 
+	Values []string `yaml:"values"` // the placeholders that its verbs fill, in order
+
 	anchor string // the substring by which the messageIndex finds it; "" if not yet chosen
 }
 
@@ -37,6 +39,9 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 	if l := len(t.condition().requiredLiteral()); t.belowWarning() && l < multimatch.MinLongLiteral {
 		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters",
 			t.Text, t.Level, multimatch.MinLongLiteral)
+	}
+	if verbs := len(t.literalParts()) - 1; len(t.Values) > verbs {
+		d.fail(n, "text %q has more values than verbs; list at most one name for each %%s", t.Text)
 	}
 	if t.Level != "" && event.ParseLevel(t.Level).String() != t.Level {
 		d.fail(n, "text %q: invalid level %q", t.Text, t.Level)

@@ -98,7 +98,7 @@ signatures:
     program: controller
     operation: complete a posture check
     texts:
-      - 'could not parse versions %s: %s' # controller/model/posture_check_model_os.go
+      - {text: 'could not parse versions %s: %s', values: [version]} # controller/model/posture_check_model_os.go
     meaning: >-
       The reported version is not in 1.2.3 format. The device fails every OS posture check that specifies a version
       and loses access to those services.
