@@ -18,9 +18,11 @@ func noValue(string) string { return "" }
 func TestInnerError_UnknownOneDropsUsualCauses(t *testing.T) {
 	t.Parallel()
 	pack, checked := builtInPack(t), 0
-	forEachWrapper(t, inventedError, func(sig *rules.Signature, _, msg string) {
+	forEachWrapper(t, inventedError, func(sig *rules.Signature, wrapper, msg string) {
 		m := pack.Describe(sig, nil, rules.LineContext{Text: msg, Error: inventedError}, noValue)
-		if !m.UnknownError || sig.Class != "" || matchesPattern(`(?i)pars|valid|dec[or]|unmarshal|verif`, msg) {
+		endsInValue := matchesPattern(`(?:[,:] \w+[A-Z]\w+| - \w+): $`, wrapper) // such as ", maxAttempts: "
+		isVerdict := sig.Class != "" || pack.IsRejection(msg) || confirmedCause(m) != ""
+		if endsInValue || isVerdict || matchesPattern(`(?i)pars|valid|dec[or]|unmarshal|verif`, msg) {
 			return
 		}
 		// A cause that the wrapper's own words select may remain, as a possible one.
@@ -98,6 +100,20 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 		"an unknown error": {
 			cLine("08:00:00", "ERROR", "conn[0.1/a/Connecting](wiki) failed to connect, reason=quux lattice drifted"),
 			`reported "quux lattice drifted"`, "terminators|backend",
+		},
+		"an unknown error after a verdict": {
+			cLine("08:00:00", "ERROR", "conn[0.1/a/Connecting](wiki) failed to connect, reason=exceeded maximum [2] "+
+				"retries creating circuit [c/Qx3k] (quux lattice drifted)"),
+			`reported "quux lattice drifted"`, `reported "exceeded`,
+		},
+		"an unknown error in a field": {
+			`{"error":"quux lattice drifted","level":"error","msg":"bind access lost while terminator setup, closing",` +
+				`"time":"2026-03-02T08:00:00.000Z"}` + "\n",
+			`reported "quux lattice drifted"`, "does not match a known problem",
+		},
+		"a value in the message": {
+			goLine("08:00:00", "error", "could not parse versions 22.04.1: Minor number must not contain leading zeroes"),
+			`osRelease=="22\.04\.1"`, "<version>",
 		},
 		"a unit": {
 			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",

@@ -32,7 +32,7 @@ const (
 var (
 	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
 	wrapperLink = textutil.LazyRegexp(
-		`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
+		`(?i)\b(?:fail(?:ed|ure|s)?|error(?:s|ed)?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
 			`[a-z](?:Error|Exception)$|see cause$|^(?:get|post|put|patch|delete|head) "`,
 	)
 	// crashPrefix matches the start of a Go crash.

@@ -9,16 +9,16 @@ import (
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 // An innerError says how the error inside a wrapper relates to the wrapper's rule.
 type innerError int
 
 const (
-	foreseen      innerError = iota // the rule was written for it, or the line wraps no error
-	unknownDetail                   // no rule knows it, but the wrapper itself says what is wrong
-	unknownCause                    // no rule knows it, and the wrapper says only what failed
-	knownCause                      // a reason explains it, and the wrapper's rule is about other causes
+	foreseen     innerError = iota // the rule was written for it, or its own words say what is wrong
+	unknownCause                   // no rule knows it, and the wrapper says only what failed
+	knownCause                     // a reason explains it, and the wrapper's rule is about other causes
 )
 
 // judgeInnerError classifies the error of a line that confirms no cause of sig. r is its reason, or nil.
@@ -38,15 +38,44 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 		}
 		return foreseen
 	}
-	isValue := len(proseWord().FindAllString(l.Error, 2)) < 2 // such as a path or a code
-	switch {
-	case isValue || l.set.IsRejection(l.Text) || l.set.hasSpecificError(l.Error) || sig.mentions(l.Error):
+	isVerdict := sig.Class != "" || l.set.IsRejection(l.Text) || l.set.wrapperIs("verdict", wrapper)
+	if isVerdict || !l.set.isUnknownError(sig, l.Error) {
 		return foreseen
-	case sig.Class != "" || l.set.wrapperIs("verdict", wrapper):
-		return unknownDetail
 	}
 	return unknownCause
 }
+
+// UnknownErrorIn returns the innermost error of a record of sig, or "" if the record wraps none or a rule knows it.
+func (s *Set) UnknownErrorIn(sig *Signature, e *event.Event) string {
+	f := ParseFailure(e)
+	inner := sig.errorArgument(headLine(errorText(e)))
+	if f.Operation != "" && (inner == "" || strings.Contains(inner, f.Error)) {
+		inner = f.Error
+	}
+	if f.Crash || len(sig.Frames) > 0 || !s.isUnknownError(sig, inner) {
+		return ""
+	}
+	for _, m := range s.Match(e) { // sig may only trace the dial that another rule explains
+		if !s.isUnknownError(s.byID[m.Signature], inner) {
+			return ""
+		}
+	}
+	return inner
+}
+
+// isUnknownError reports whether an error is in words that neither sig nor any reason has.
+func (s *Set) isUnknownError(sig *Signature, failure string) bool {
+	if !isProse(failure) || s.hasSpecificError(failure) || s.IsRejection(failure) || sig.mentions(failure) {
+		return false
+	}
+	alone := LineContext{set: s, Text: failure}
+	return len(alone.suggestedCauses(sig)) == 0
+}
+
+// isProse reports whether text is more than a value, such as a path or a code.
+func isProse(text string) bool { return twoWords().MatchString(text) }
+
+var twoWords = textutil.LazyRegexp(`(?:^|[ /(])[A-Za-z]{2,} (?:\S+ )?[A-Za-z]{2,}\b`)
 
 // wrapperIs reports whether the words of a wrapper are of a kind that the clues define.
 func (s *Set) wrapperIs(kind, words string) bool {
@@ -54,8 +83,6 @@ func (s *Set) wrapperIs(kind, words string) bool {
 		return t.Name == kind && fastre.Cached(t.Value).Matches(words)
 	})
 }
-
-var proseWord = textutil.LazyRegexp(`(?:^|[ /(])[A-Za-z]{2,}(?:$|\b[,:)]?)`)
 
 // mentions reports whether the texts, advice or samples of sig have an error, or three consecutive words of it.
 func (sig *Signature) mentions(failure string) bool {

@@ -20,7 +20,6 @@ import (
 type Meaning struct {
 	Signature    *Signature // nil if only the reason is known
 	Reason       *Reason    // nil if there is none, or the signature already states it
-	UnknownError bool       // the line wraps an error that no rule knows
 	Title        string
 	Severity     diagnosis.Severity
 	Summary      string
@@ -62,7 +61,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		at.partial = false
 	}
 	at.Error = ParseFailure(e).Error
-	m := s.Describe(best, reason, at, match.Capture)
+	m := s.Describe(best, reason, at, FirstKnown(match.Capture, best.ValuesIn(e)))
 	if innermostBug != nil && innermostBug != match && reason == nil {
 		m.Causes = slices.Insert(m.Causes, 0, s.byID[innermostBug.Signature].AsPossibleCause())
 	}
@@ -182,13 +181,12 @@ func (l *LineContext) addAdvice(m *Meaning, confirmed, possible []Cause, namesCa
 	if len(confirmed) == 0 {
 		inner = l.judgeInnerError(sig, r)
 	}
-	m.UnknownError = inner == unknownCause || inner == unknownDetail
 	switch {
 	case l.hasStepForLine(steps): // the wrapper's own words choose the advice
 		if inner == unknownCause {
 			possible = l.suggestedCauses(sig)
 		}
-	case inner == foreseen || inner == unknownDetail:
+	case inner == foreseen:
 	case len(possible) == 0: // the steps of a rule without causes presume none
 	case s.mayLeaveDamage(sig, steps):
 		possible = nil
@@ -272,7 +270,8 @@ func (l *LineContext) wordsOfUnprovenBug(sig *Signature) string {
 }
 
 // lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.
-var lowercaseName = textutil.LazyRegexp(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
+var lowercaseName = textutil.LazyRegexp(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|` +
+	`^(?:cert|trust)-manager|^[a-z]*[\d_./A-Z]\w`)
 
 // Capitalize capitalizes the first word of a sentence, unless it is a name.
 func Capitalize(text string) string {

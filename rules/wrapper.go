@@ -8,7 +8,7 @@ import (
 )
 
 // openEnding matches the end of a format string that is filled with an error: ": %s", ", reason=%s" or " (%s)".
-var openEnding = textutil.LazyRegexp(`(?:: %[svw]|, reason=%s| ?\(%[svw]\))$`)
+var openEnding = textutil.LazyRegexp(`(?:: %[svw]|, reason=%s| ?\(%[svw]\))+$`)
 
 // errorFieldName matches the key of an error field in any log format.
 var errorFieldName = textutil.LazyRegexp(`\berror(?:"\s*:|=)`)
@@ -25,18 +25,41 @@ func (t *Text) isOpen(line string) bool {
 
 // Wrapper returns the open text by which sig matches a line. It returns "" if there is none, or if another of its texts
 // says more about that line.
-func (sig *Signature) Wrapper(line string) (wrapper string) {
+func (sig *Signature) Wrapper(line string) string {
+	var open, closed []string
 	for i := range sig.Texts {
-		t := &sig.Texts[i]
-		if !containsParts(line, t.literalParts(), false) {
-			continue
+		switch t := &sig.Texts[i]; {
+		case !containsParts(line, t.literalParts(), false):
+		case t.isOpen(line):
+			open = append(open, t.Text)
+		default:
+			closed = append(closed, t.Text)
 		}
-		if !t.isOpen(line) {
-			return ""
-		}
-		wrapper += t.Text + "\n"
 	}
-	return strings.TrimSpace(wrapper)
+	wrapper := strings.Join(open, "\n")
+	if slices.ContainsFunc(closed, func(text string) bool { return !strings.Contains(wrapper, text) }) {
+		return ""
+	}
+	return wrapper
+}
+
+// beforeError matches the end of a literal that an error follows: ": ", " (", "err=" or "err[".
+var beforeError = textutil.LazyRegexp(`(?:: | \(|\b(?:err|error|reason) ?[=\[] ?\(?)$`)
+
+// errorArgument returns the innermost error that a line has in place of a verb in one of the texts of sig, or "". It
+// finds the errors that follow no word of failure:
+//
+//	exceeded maximum [%s] retries creating circuit [c/%s] (%s)
+func (sig *Signature) errorArgument(line string) (inner string) {
+	for i := range sig.Texts {
+		parts := sig.Texts[i].literalParts()
+		for k, arg := range betweenParts(line, parts) {
+			if beforeError().MatchString(parts[k]) && isProse(arg) && (inner == "" || len(arg) < len(inner)) {
+				inner = arg
+			}
+		}
+	}
+	return Shorten(innermostError(inner), maxErrorBytes)
 }
 
 // causesOf classifies the causes of a signature. Those that only the words of a wrapper point to are the most likely,

@@ -131,7 +131,9 @@ signatures:
     capture: [index, cmdType, error]
     harmless-note: This is harmless if every member logs the same error at the same index, and it is not a disk error.
     harmless:
-      - {when: {error: {not: {regex: 'no space|input/output|read-only file|permission denied|quota|mmap|too large|not open'}}}}
+      - when: # an invalid request cannot make the update of the index fail
+          msg: {not: unable to update raft index}
+          error: {not: {regex: 'no space|input/output|read-only file|permission denied|quota|mmap|too large|not open'}}
     retried: {}
     meaning: >-
       A committed change could not be written to this controller's database and will not be retried. If other members

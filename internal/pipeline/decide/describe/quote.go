@@ -19,7 +19,7 @@ const maxHeadlineErrorLen = 100
 // quoteError puts the log's own words into a finding: the innermost error opens the summary, or becomes the
 // headline if all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left
 // alone, since no single error decides them.
-func quoteError(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked, nodes []diagnosis.Node) {
+func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
 	ev, e := decisiveEvidence(d, c)
 	if ev == nil {
 		return
@@ -28,11 +28,7 @@ func quoteError(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linke
 	if f.Error == "" || f.IsLogrusPanic() {
 		return
 	}
-	program := e.Program
-	if sig := c.Scope.Rules.Signature(ev.Signature); sig != nil {
-		program = cmp.Or(program, sig.Program)
-	}
-	who := identifyComponent(c.Scope.Rules, nodes, ev.Node, program, ev.Text)
+	who, program := writerOf(c.Scope.Rules, nodes, ev, e)
 	isSymptom := c.Symptom || c.Signature != nil && c.Signature.Symptom
 	switch {
 	case f.Crash && isSymptom:
@@ -51,17 +47,76 @@ func quoteError(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linke
 	case f.Crash:
 		d.Quotation = fmt.Sprintf(`%s panicked with "%s".`, who.sentenceSubject(), f.Error)
 	default:
-		quote := strings.TrimRight(decisivePart(trimAdvice(f.Error, ev.Text)), ". ")
-		d.Quotation = fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
-		d.QuoteWhole = advice.Meaning != nil && advice.Meaning.UnknownError
-		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
-			d.Quotation = fmt.Sprintf(`The log shows "%s".`, quote)
-		}
+		d.Quotation = quotation(who, program, f.Error, ev.Text)
 	}
 	d.Summary = strings.TrimSpace(d.Quotation + " " + d.Summary)
 	d.Error = f.Error
 	ev.Key = ev.Key || d.Quotation != "" &&
 		!slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
+}
+
+// quoteUnknownError opens the summary with the error inside the last line of a finding, if no rule knows that error.
+// Whichever rule or fault supplied the text, it cannot have accounted for it.
+func quoteUnknownError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
+	if d.Role == diagnosis.Consequence || restsOnKnownError(c) {
+		return
+	}
+	set := c.Scope.Rules
+	ev, e := decisiveEvidence(d, c)
+	if ev == nil {
+		ev, e = lastFailure(d)
+	}
+	if ev == nil || set.Signature(ev.Signature) == nil {
+		return
+	}
+	unknown := set.UnknownErrorIn(set.Signature(ev.Signature), e)
+	rest := strings.TrimSpace(strings.Replace(d.Summary, d.Quotation, "", 1))
+	if unknown == "" || strings.Contains(cmp.Or(d.Headline, d.Title)+rest, unknown) {
+		return
+	}
+	who, program := writerOf(set, nodes, ev, e)
+	d.Quotation, d.QuoteWhole = quotation(who, program, unknown, ev.Text), true
+	d.Summary, d.Error = strings.TrimSpace(d.Quotation+" "+rest), unknown
+}
+
+// restsOnKnownError reports whether c correlates several messages, one of which has a known error.
+func restsOnKnownError(c *finding.Linked) bool {
+	inc := c.Incident
+	if inc == nil {
+		return false
+	}
+	if inc.Fault != nil {
+		return slices.ContainsFunc(inc.Fault.Edges, func(e finding.Edge) bool { return e.Reason != nil })
+	}
+	return c.Kind == finding.Rule && inc.Lead().Reason != nil
+}
+
+// lastFailure returns the last known warning or error in the evidence of a finding, as evidence and parsed, or nil.
+func lastFailure(d *diagnosis.Diagnosis) (*diagnosis.Evidence, *event.Event) {
+	for i, ev := range slices.Backward(d.Evidence) {
+		if e := finding.Parse(ev.Text); ev.Signature != "" && e.Level >= event.LevelWarning {
+			return &d.Evidence[i], e
+		}
+	}
+	return nil, nil
+}
+
+// writerOf returns the component and the program that logged some evidence, whose parsed record is e.
+func writerOf(set *rules.Set, nodes []diagnosis.Node, ev *diagnosis.Evidence, e *event.Event) (component, string) {
+	program := e.Program
+	if sig := set.Signature(ev.Signature); sig != nil {
+		program = cmp.Or(program, sig.Program)
+	}
+	return identifyComponent(set, nodes, ev.Node, program, ev.Text), program
+}
+
+// quotation returns the sentence that quotes the error of a record.
+func quotation(who component, program, failure, record string) string {
+	quote := strings.TrimRight(decisivePart(trimAdvice(failure, record)), ". ")
+	if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
+		return fmt.Sprintf(`The log shows "%s".`, quote)
+	}
+	return fmt.Sprintf(`%s reported "%s".`, who.sentenceSubject(), quote)
 }
 
 // decisivePart elides the half of crypto/x509's validity error that the dates rule out. Other errors are unchanged.
