@@ -917,6 +917,17 @@ recipes:
       - confirm: Retry what failed, and confirm that the error does not recur.
         if: {known: by-absence, unknown: named-hosts}
 
+  - id: recipe-start-after-bug # begins the plan of a crash whose known bug has only steps for prevention
+    title: Start a process after a known crash
+    steps:
+      - restore: If the process is still down, start it. It can crash again until the next steps are done.
+        command: '@start {unit}'
+        run-on: the affected host
+        if: {known: unit}
+      - restore: If the process is still down, start it. It can crash again until the next steps are done.
+        run-on: the affected host
+        if: {unknown: unit}
+
   - id: recipe-find-policy-change
     title: Find the change that interrupted access
     purpose: investigate

@@ -29,7 +29,7 @@ func listPossibleBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 	for _, sig := range bugs.Possible {
 		c := sig.AsPossibleCause()
 		at := len(d.Alternatives)
-		if sig == bugs.Likely {
+		if sig == bugs.Likely || len(sig.Frames) > 0 { // the causes of any crash say less
 			at = 0
 		}
 		d.Alternatives = slices.Insert(d.Alternatives, at, diagnosis.AlternativeCause{Cause: c.Cause, Check: c.Check})

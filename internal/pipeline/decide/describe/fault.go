@@ -219,13 +219,10 @@ func faultValues(c *finding.Linked) map[string]string {
 	return values
 }
 
-// programOn returns the program that a tunneler runs, if it logged the last line of c, or else "". Only
-// ziti-edge-tunnel has a packaged unit.
+// programOn returns the program that a tunneler runs, if it logged the last line of c, or else "".
 func programOn(c *finding.Linked, node *inventory.Entity) string {
 	if last := c.LastLine(); node.Kind == inventory.Tunneler && last.Node == node.Name {
-		if e := finding.Parse(last.Text); e.Program == "tunnel" || e.Program == "sdk" {
-			return e.Program
-		}
+		return finding.Parse(last.Text).Program
 	}
 	return ""
 }

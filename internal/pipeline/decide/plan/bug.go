@@ -34,6 +34,24 @@ func (d *draft) addBugFix() {
 	}
 }
 
+// startRecipe has the step that starts a process that a known bug has crashed.
+const startRecipe = "recipe-start-after-bug"
+
+// startAfterBug begins the plan for a crash with starting the process, if the steps of its bug only prevent the next.
+func (d *draft) startAfterBug() {
+	acts := withPurpose(diagnosis.ToRestore, diagnosis.ToRepair, "")
+	c := d.Finding
+	isKnownCrash := c.Kind == finding.Signature && d.Defect != nil && d.hasCrashed()
+	if !isKnownCrash || d.cannotStart() || slices.ContainsFunc(d.Remediation, acts) {
+		return
+	}
+	unit := ""
+	if kind := c.Scope.Node(c.LastLine().Node).Kind; kind != diagnosis.Client { // an app only embeds the program
+		unit = d.set.UnitOf(kind, c.Signature.Program)
+	}
+	d.prepend(d.recipeSteps(startRecipe, map[string]string{"unit": unit})...)
+}
+
 // withUpgrade adds the upgrade that fixes a bug, unless a step names that version already.
 func withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagnosis.Step {
 	fix := bug.NearestFix(version)

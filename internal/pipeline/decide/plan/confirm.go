@@ -26,7 +26,7 @@ var proofs = []struct {
 	{"cluster", func(d *draft) bool { return d.Members != nil }},
 	{"by-host-log", func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
 	{"by-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
-	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesSuccess() }},
+	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesStart() }},
 	{"by-connection", func(d *draft) bool { return len(d.Identity().Connections) > 0 && !d.hidesSuccess() }},
 	{"by-line", func(d *draft) bool { return d.hasSuccessLine() && !d.hidesSuccess() }},
 	{"by-retry", func(d *draft) bool { return d.operation() != "" }},
@@ -105,11 +105,16 @@ func (d *draft) isErrorOfCLI() bool {
 }
 
 // hidesSuccess reports whether a later log of the same nodes may show nothing of a success. A C client logs no
-// successful dial, a log level may hide all successes, and an unidentified program may have no log at all.
-func (d *draft) hidesSuccess() bool {
+// successful dial.
+func (d *draft) hidesSuccess() bool { return rules.Layer(d.Layer) == rules.DialLayer || d.hidesStart() }
+
+// hidesStart reports whether a later log of the same nodes may not even show a startup. A log level may hide it, and an
+// unidentified program may have no log at all.
+func (d *draft) hidesStart() bool {
 	s := d.Finding.Scope
-	hides := func(node string) bool { return s.HidesSuccesses(node) || s.Node(node).Kind == diagnosis.UnknownKind }
-	return rules.Layer(d.Layer) == rules.DialLayer || generic.Every(d.Nodes, hides)
+	return generic.Every(d.Nodes, func(node string) bool {
+		return s.HidesSuccesses(node) || s.Node(node).Kind == diagnosis.UnknownKind
+	})
 }
 
 // hasCrashed reports whether the log of one of the nodes ends in a crash. For a process that is still running, staying

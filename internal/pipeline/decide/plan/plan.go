@@ -36,6 +36,7 @@ var edits = []struct {
 	{(*draft).preferSettledCause, gathered},
 
 	// Choose and order them.
+	{(*draft).startAfterBug, complete},
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
 	{(*draft).orderForOngoing, complete},
