@@ -63,6 +63,11 @@ class Answer:
         return self.text.strip().splitlines()[0]
 
     @property
+    def opening(self):
+        """The headline and the summary: all that precedes the first heading."""
+        return re.split(r"\n(?=[A-Z])", self.text)[0]
+
+    @property
     def lead(self):
         return next(
             (d for d in self.report["diagnoses"] if d["role"] != "consequence" and d["severity"] != "info"), None

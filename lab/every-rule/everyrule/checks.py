@@ -1,12 +1,11 @@
 """The checks. Each yields (kind, detail) for every failure, or raises NotApplicable."""
 
-import json
 import re
 import shutil
 
 from .cases import Answer, NoAnswer
 from .common import INNER_WORD, MINUTE, as_list, words
-from .failures import unknown_crashes, value_of
+from .failures import unknown_crashes
 from .pack import program_of
 from .subjects import wrong_subjects
 
@@ -35,7 +34,7 @@ def wins(case):
         leader = case.pack["diagnoses"].get(lead["id"]) or case.pack["signatures"].get(lead["id"])
         if not leader or not any(case.failure.is_in(line.get("text", "")) for line in lead["evidence"]):
             yield "cause lost", lead["id"]
-        elif bug and not shares_text and "/platform/" in leader["path"] and bug["issue"] not in json.dumps(lead):
+        elif bug and not shares_text and "/platform/" in leader["path"] and bug["issue"] not in case.failing.text:
             yield "bug not named", lead["id"]
         elif (
             not bug and case.failure.is_crash and "process-exit" in leader["path"] and "/platform/" not in rule["path"]
@@ -109,6 +108,12 @@ def position(step, text):
     return max(words(text).rfind(" ".join(part)) for part in (own[:9], own[1:10], own[-9:]) if part)
 
 
+def blanks(command):
+    """Return the values that a command leaves to the reader: routerid and router for <router-id> or MY_ROUTERID."""
+    names = {re.sub("[-_]", "", name).lower() for name in re.findall(r"(?:<|\$\{MY_)([\w-]+)[>:]", command)}
+    return names | {name.removesuffix("id") for name in names}
+
+
 def plan(case):
     lead, text = case.failing.lead, case.failing.text
     require(lead and lead["remediation"])
@@ -124,10 +129,10 @@ def plan(case):
             before,
         ):
             yield "repair skipped", hidden[0]["do"]
-    known = {name for name in ("service", "identity", "host", "port") if value_of(name) in str(case.failure.record)}
+    known = case.failure.value_names
     for step in shown:
         command = step.get("command", "")
-        for name in sorted(known & set(re.findall(r"<(\w+)>", command))):
+        for name in sorted(known & blanks(command)):
             yield "placeholder", f"the line has the {name}: {command}"
         if re.search("<unit>|MY_UNIT", command) and case.unit and case.program.name != "tunnel":
             yield "placeholder", f"the unit is {case.unit}: {command}"
@@ -145,8 +150,8 @@ def inner(case):
         case.failing if case.open_failure is case.failure else Answer(case, "inner", case.log(case.open_failure).lines)
     )
     require(answer.lead)
-    if INNER_WORD not in answer.text:
-        yield "error not shown", answer.headline
+    if INNER_WORD not in answer.opening:
+        yield "error not quoted", answer.headline
 
 
 CHECKS = {check.__name__: check for check in (wins, crash, recovers, confirms, plan, inner)}

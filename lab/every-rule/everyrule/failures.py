@@ -39,6 +39,14 @@ class Failure:
             return "fatal"
         return self.record["level"] if isinstance(self.record, dict) else self.record[0].lower()
 
+    @property
+    def value_names(self):
+        """The names of the values that were filled in: the key of a field, or the word before the value."""
+        record = str(self.record)
+        labels = re.findall(r"([A-Za-z]+)\W{1,4}?(?=([\w/][^\s'\])]*))", record)
+        named = {label.lower() for label, value in labels if value.rstrip(":,.") == value_of(label)}
+        return named | {name for name in ("service", "identity", "host", "port") if value_of(name) in record}
+
     def is_in(self, text):
         record = self.record
         message = record["msg"] if isinstance(record, dict) else record if isinstance(record, str) else record[1]
@@ -49,10 +57,13 @@ def value_of(name):
     return next((value for pattern, value in VALUES if re.search(f"(?:{pattern})$", name.lower())), "k7Qw2")
 
 
-def fill(text):
-    """Fill in a format string. A verb that ends a sentence about a failure is the inner error."""
+def fill(text, names=()):
+    """Fill in a format string, whose verbs may have names. One that ends a sentence about a failure is its error."""
+    names = iter(names)
 
     def replace(verb):
+        if (name := next(names, "_")) != "_":
+            return value_of(name)
         before, after = text[: verb.start()], text[verb.end() :]
         if verb[0][-1] in "duxXif":
             return "7"
@@ -123,24 +134,25 @@ def statements():
 
 def from_text(entry, rule, program):
     entry = entry if isinstance(entry, dict) else {"text": entry}
-    text, file = entry["text"], entry.get("file", "")
+    text, file, names = entry["text"], entry.get("file", ""), entry.get("values", ())
     level = entry.get("level") or ("warning" if rule["severity"] == "warning" else "error")
     is_code = " " not in text or file.endswith("errors.c") and len(text) < 14
     if is_code or "panic" in rule or level in ("debug", "trace", "verbose"):
         return None  # a bare code or one part of a crash is no line, and the healthy logs are at info level
     if program.is_c:
         source = f"{'ziti-sdk' if rule['program'] == 'sdk-c' else 'ziti-edge-tunnel'}:{Path(file).name or 'ziti.c'}"
-        return Failure((level.upper().replace("WARNING", "WARN"), f"{source}:120 on_event() {fill(text)}"), "text")
+        message = f"{source}:120 on_event() {fill(text, names)}"
+        return Failure((level.upper().replace("WARNING", "WARN"), message), "text")
     prefix, roots = VERB.sub("%s", text), (*program.rule_programs, "common", "ziti")
     rows = [
         r for form, r in statements() if form.startswith(prefix) and file in r["file"] and r["file"].startswith(roots)
     ]
     if not rows:
-        record = go_record(level, fill(text), file or program.package + "/impl.go")
+        record = go_record(level, fill(text, names), file or program.package + "/impl.go")
         return Failure(record, "text", is_crash=level in ("fatal", "panic"))
     row = min(rows, key=lambda r: len(r["format"]))
     keys = row.get("keys", []) + (["error"] if row.get("error") else [])
-    record = go_record(row["level"], fill(row["format"]), row["file"], row["func"], row["line"])
+    record = go_record(row["level"], fill(row["format"], names), row["file"], row["func"], row["line"])
     return Failure({key: value_of(key) for key in keys} | record, "statement", row["level"] in ("fatal", "panic"))
 
 

@@ -52,6 +52,8 @@ def is_excused(rule, failure):
     """Report whether the rule itself declares this line harmless, or leaves it to another rule."""
 
     def literals(value):
+        if isinstance(value, dict) and "not" in value:
+            return []
         if isinstance(value, (dict, list)):
             return [x for item in (value.values() if isinstance(value, dict) else value) for x in literals(item)]
         return [str(value)]

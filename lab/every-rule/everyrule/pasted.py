@@ -29,9 +29,10 @@ def source_of(rule):
     return Source("cli") if rule["path"].startswith("pack/cli/") else None
 
 
-def pasted_line(text, rule, source):
+def pasted_line(entry, rule, source):
     """Return a text with the prefix that its source prints."""
-    message = fill(text)
+    text = entry["text"]
+    message = fill(text, entry.get("values", ()))
     if source.name == "windows":
         level = "WARN" if rule["severity"] == "warning" else "ERROR"
         if "bug" in rule or re.search(r"%s\(|\(%s", text):  # the tunneler's own, with a C error code
@@ -65,7 +66,7 @@ def pastes_of(rule, source):
     for entry in as_list(rule.get("texts")):
         entry = entry if isinstance(entry, dict) else {"text": entry}
         if " " in entry["text"] and not entry.get("generic"):  # a bare code or common words need their context
-            found.append(Failure(pasted_line(entry["text"], rule, source), "text"))
+            found.append(Failure(pasted_line(entry, rule, source), "text"))
     return found
 
 
