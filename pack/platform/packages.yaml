@@ -33,12 +33,14 @@ signatures:
     operation: open or upgrade the database
     texts:
       - 'WARN: failed to chown %s to %s' # dist/dist-packages/linux/openziti-controller/postinstall.bash
+    capture:
+      account: {field: text, regex: ' to (ziti-(?:controller|router)):'}
     meaning: The data was moved, but the service user will not be able to read it.
     causes:
       - cause: The service user does not exist.
         check: run `getent passwd ziti-controller ziti-router`.
       - cause: The data is on a read-only or network file system that does not allow `chown`.
-        check: run `findmnt -T /var/lib/ziti-controller`.
+        check: run `findmnt -T` on the directory in the message.
     steps:
       - repair: Rerun the package's setup to create the user if it is missing. With RPM, use `dnf reinstall` instead.
         command: sudo dpkg --configure -a
@@ -47,9 +49,8 @@ signatures:
           decline if prompted to configure the service, and locate the existing data first; setup would create a new
           network.
       - repair: >-
-          Once the file system allows it, make the service user the owner of the data and start the service. For a
-          router, replace `controller` with `router`.
-        command: 'sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && @start ziti-controller'
+          Once the file system allows it, make the service user the owner of the data and start the service.
+        command: 'sudo chown -R {account|ziti-controller or ziti-router}:{account|ziti-controller or ziti-router} /var/lib/{account|ziti-controller or ziti-router} && @start {account|ziti-controller or ziti-router}'
         run-on: the host
     see-also: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
 
@@ -89,6 +90,8 @@ signatures:
     texts:
       - installed openziti-%s package post-installation script subprocess returned error exit status # dpkg 1.21
       - installed ziti-edge-tunnel package post-installation script subprocess returned error exit status # dpkg 1.21
+    capture:
+      unit: {field: text, regex: 'installed (?:open)?(ziti-(?:controller|router|edge-tunnel)) '}
     meaning: >-
       The files are installed, but the package is not configured. The service may not start, and
       apt reports the error on every run until it is fixed.
@@ -109,8 +112,8 @@ signatures:
       - repair: Rerun the package configuration.
         command: sudo dpkg --configure -a
         run-on: the host
-      - repair: Start the service and check its status. For the other packages, use `ziti-router` or `ziti-edge-tunnel`.
-        command: '@start ziti-controller; @status ziti-controller'
+      - repair: Start the service and check its status.
+        command: '@start {unit|the systemd unit, such as ziti-router}; @status {unit|the systemd unit, such as ziti-router}'
         run-on: the host
     see-also: The same failure causes `Failed to determine user credentials` at the next startup.
 
@@ -267,7 +270,7 @@ signatures:
     program: deployment
     operation: enroll an identity
     texts:
-      - 'WARN: skipping unreadable JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
+      - {text: 'WARN: skipping unreadable JWT file in %s', values: [file]} # package/systemd/ziti-edge-tunnel.sh.in
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
     meaning: That identity was not enrolled. Other identities are unaffected.
     causes:
@@ -280,11 +283,11 @@ signatures:
         if: {text: [skipping empty]}
     steps:
       - repair: Make `ziti` the owner of the JWT file, and restart the tunneler.
-        command: 'sudo chown ziti:ziti /opt/openziti/etc/identities/{.file|the token file without .jwt}.jwt && @restart ziti-edge-tunnel'
+        command: 'sudo chown ziti:ziti {.file|the path of the JWT file} && @restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
-          the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
-          cat <file>.jwt)" --identity <name>`.
+          the restart drops all OpenZiti connections on the host. To avoid it, pass the file's contents to
+          `ziti-edge-tunnel add --identity <name> --jwt`.
         for: unreadable
       - repair: Download the identity's JWT again and add it to the running tunneler.
         command: '@tunneler add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}'

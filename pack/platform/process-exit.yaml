@@ -265,6 +265,7 @@ signatures:
         run-on: the controller's host
         warning: authentication and new connections fail during the restart; established connections stay up.
         impact: stop
+      - confirm: Confirm that the warning does not recur in the next five minutes.
     see-also: New dials may hang or time out.
     samples:
       match:

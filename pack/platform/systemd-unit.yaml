@@ -18,18 +18,18 @@ signatures:
     causes:
       - id: no-such-file
         cause: The `ExecStart` binary or its interpreter does not exist.
-        check: run `systemctl cat <unit> | grep ExecStart`, then `ls -l` on that path.
+        check: run `ls -l` on the unit's `ExecStart` path.
         if: {text: [No such file or directory]}
       - id: permission-denied
         cause: The service user lacks execute permission on the binary or a parent directory.
-        check: run `namei -l <binary>`.
+        check: run `namei -l` on the binary.
         if: {text: [Permission denied]}
       - cause: SELinux blocks the binary, as it does in a home directory.
-        check: run `ls -lZ <binary>` and `sudo ausearch -m avc -ts recent`.
+        check: run `ls -lZ` on the binary and `sudo ausearch -m avc -ts recent`.
         if: {text: [Permission denied]}
       - id: exec-format-error
         cause: The binary was built for a different CPU architecture.
-        check: compare `uname -m` with `file <binary>`.
+        check: compare `uname -m` with `file` on the binary.
         if: {text: [Exec format error]}
     steps:
       - check: Check the mode, owner and SELinux label of the binary.
@@ -74,6 +74,8 @@ signatures:
       slowly.
     harmless:
       - {when: {text: does not match the detected host platform}}
+    capture:
+      arch: {field: text, regex: 'detected host platform \(linux/(amd64|arm64)'}
     meaning: The host cannot natively run this build, for example amd64 on an arm64 host.
     causes:
       - cause: The image came from a different host, or `--platform` or `DOCKER_DEFAULT_PLATFORM` is set.
@@ -86,8 +88,9 @@ signatures:
       - check: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
         command: uname -m
         run-on: the host
-      - repair: Remove any platform override, pull the image for this architecture and recreate the container.
-        command: docker pull --platform linux/{.arch|amd64 or arm64} {.image} && docker compose up -d
+      - repair: >-
+          If this is a container, remove any platform override, pull the image for this architecture and recreate it.
+        command: docker pull --platform linux/{arch|amd64 or arm64} {.image} && docker compose up -d
         run-on: the container host
         warning: data outside a volume is lost. Pin the version, because pulling `latest` can upgrade a controller.
       - repair: Outside a container, or on 32-bit ARM, install the package or binary for this architecture.
@@ -104,16 +107,24 @@ signatures:
     meaning: systemd could not change to the directory, so the process did not start.
     causes:
       - cause: The directory was moved or deleted, or its volume is not mounted.
-        check: run `systemctl show <unit> -p WorkingDirectory` and `findmnt -T <dir>`.
+        check: run `systemctl show -p WorkingDirectory` on the unit and `findmnt -T <dir>`.
+        if: {not-text: [Permission denied]}
       - cause: The directory is inside a home directory that the service user cannot enter.
         check: run `sudo namei -l <dir>`.
+        if: {not-text: [No such file or directory]}
+      - {id: denied, if: {text: [Permission denied]}}
+      - {id: missing, if: {text: [No such file or directory]}}
     steps:
       - check: Look up the working directory and check that it exists.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
         run-on: the host
-      - repair: Mount its volume or move it back.
+      - repair: If the directory is missing, mount its volume or move it back.
         run-on: the host
         warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
+        for: not denied
+      - repair: If the directory exists, allow the service user to enter it and its parents.
+        run-on: the host
+        for: not missing
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
@@ -143,29 +154,29 @@ signatures:
         check: run `df -h /var/lib; findmnt -T /var/lib`.
         if: {not-text: [File exists, Device or resource busy]}
     steps:
-      - check: Find out which directory holds the data. For a router, replace `controller` with `router`.
-        command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
+      - check: Find out which directory holds the data.
+        command: sudo ls -la /var/lib/{.unit|ziti-controller or ziti-router}/ /var/lib/private/{.unit|ziti-controller or ziti-router}/
         run-on: the host
       - repair: >-
           If the directory in /var/lib/private contains only MIGRATED.txt, remove it. The next startup moves the data
-          automatically. For a router, replace `controller` with `router`.
-        command: sudo rm /var/lib/private/ziti-controller/MIGRATED.txt && sudo rmdir /var/lib/private/ziti-controller
+          automatically.
+        command: sudo rm /var/lib/private/{.unit|ziti-controller or ziti-router}/MIGRATED.txt && sudo rmdir /var/lib/private/{.unit|ziti-controller or ziti-router}
         run-on: the host
         warning: if it contains other files, both directories hold data. Back up both before removing anything.
         for: not mount-point
         risky: true
       - repair: >-
-          If the data is on its own volume, mount it at /var/lib/private/ziti-controller instead and remove the empty
-          mount point. For a router, replace `controller` with `router`.
-        command: sudo rmdir /var/lib/ziti-controller
+          If the data is on its own volume, mount it under the same name in /var/lib/private instead and remove the
+          empty mount point.
+        command: sudo rmdir /var/lib/{.unit|ziti-controller or ziti-router}
         run-on: the host
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
         for: not file-exists
       - repair: If /var/lib is full or read-only, free some space or make it writable.
         for: not file-exists or mount-point
-      - repair: Start the service. For a router, replace `controller` with `router`.
-        command: '@start ziti-controller'
+      - repair: Start the service.
+        command: '@start {.unit|ziti-controller or ziti-router}'
         run-on: the host
     see-also: >-
       An older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In that
@@ -180,12 +191,16 @@ signatures:
       - 'Failed to load environment files: No such file or directory' # systemd 252
       - 'Failed to run ''start'' task: No such file or directory' # systemd 252
       - 'Failed to spawn ''start'' task: No such file or directory' # systemd
+    capture:
+      package:
+        - {field: text, regex: 'ziti-controller\.service', text: openziti-controller}
+        - {field: text, regex: 'ziti-router\.service', text: openziti-router}
     meaning: >-
       systemd did not start the process. The packages use /opt/openziti/etc/controller/service.env or
       /opt/openziti/etc/router/service.env.
     causes:
       - cause: The file was deleted or moved, and upgrades do not restore it.
-        check: run `systemctl show <unit> -p EnvironmentFiles`.
+        check: run `systemctl show -p EnvironmentFiles` on the unit.
     steps:
       - check: Identify the missing file.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles
@@ -194,7 +209,7 @@ signatures:
           Reinstall the same version of the package to restore the default file. With dnf, use `dnf reinstall`.
         command: >-
           sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss
-          "$(dpkg-query -W {.package|openziti-controller or openziti-router} | tr '\t' =)"
+          "$(dpkg-query -W {package|openziti-controller or openziti-router} | tr '\t' =)"
         run-on: the host
         warning: back up the unit's override.conf in /etc/systemd/system first; 1.x packages can overwrite it.
       - repair: Restore your own settings in the file, and start the service.
@@ -281,9 +296,9 @@ signatures:
       although a running process is unaffected.
     causes:
       - cause: The override does not clear the original command with an empty `ExecStart=`.
-        check: run `systemctl cat <unit>`.
+        check: run `systemctl cat` on the unit.
       - cause: systemd rejected a setting, which its preceding message names.
-        check: run `systemd-analyze verify <unit>`.
+        check: run `systemd-analyze verify` on the unit.
         if: {text: [bad unit file setting]}
     steps:
       - check: Review the unit and its overrides.
@@ -309,7 +324,7 @@ signatures:
     meaning: systemd is still using the previously loaded version of the unit.
     causes:
       - cause: A package upgrade or manual edit changed the unit.
-        check: run `systemctl show <unit> -p NeedDaemonReload`.
+        check: run `systemctl show -p NeedDaemonReload` on the unit.
     steps:
       - repair: Reload the systemd configuration.
         command: sudo systemctl daemon-reload
@@ -364,6 +379,11 @@ signatures:
       - Unit ziti-%s.service could not be found # systemd 252
       - Unit ziti-%s.service not found # systemd 252
       - Unit file ziti-%s.service does not exist # systemd 252
+    capture:
+      package:
+        - {field: text, regex: 'ziti-controller\.service', text: openziti-controller}
+        - {field: text, regex: 'ziti-router\.service', text: openziti-router}
+        - {field: text, regex: '(ziti-edge-tunnel)\.service'}
     meaning: No service with this name is installed on the host.
     causes:
       - cause: The service's package is not installed; `openziti` provides only the `ziti` CLI.
@@ -379,7 +399,7 @@ signatures:
       - repair: >-
           If the package is missing, install `openziti-controller`, `openziti-router` or `ziti-edge-tunnel`. Use `dnf`
           on an RPM host.
-        command: sudo apt install {.package|the name of the missing package}
+        command: sudo apt install {package|the name of the missing package}
         run-on: the host
         warning: >-
           if this host has run a controller before, find its data first; the package's bootstrap creates a new
@@ -395,7 +415,7 @@ signatures:
     meaning: The service cannot be started until it is unmasked.
     causes:
       - cause: The `ziti-edge-tunnel` Debian package was removed, which masks its unit.
-        check: run `systemctl status <unit>`.
+        check: run `systemctl status` on the unit.
       - cause: An administrator masked the unit to keep it stopped.
     steps:
       - check: Confirm that the unit was not masked deliberately, and reinstall its package if that was removed.

@@ -13,18 +13,18 @@ signatures:
       - Start request repeated too quickly. # systemd 252
       - Failed with result 'start-limit-hit' # systemd 252
     meaning: >-
-      The process exited immediately on several consecutive starts, so systemd has stopped restarting it. The original
-      error is earlier in the log.
+      The service was started too often in a short time, so systemd has stopped restarting it. If the process failed,
+      its error is earlier in the log.
     causes:
       - cause: A custom unit without `RestartSec` exceeded the limit of 5 starts in 10 seconds.
-        check: run `systemctl show <unit> -p RestartUSec -p StartLimitBurst`.
+        check: run `systemctl show -p RestartUSec -p StartLimitBurst` on the unit.
       - cause: An operator or a script started the service repeatedly.
         check: the packaged units wait 3 seconds between restarts and never reach the limit on their own.
     steps:
       - investigate: Find the process's last error before the systemd messages.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
         run-on: the host
-      - repair: Fix that error.
+      - repair: If there is an error, fix it.
         run-on: the host
       - repair: Clear the failed state and start the service. Raising the limit would not help.
         command: sudo systemctl reset-failed {.unit|the systemd unit, such as ziti-router} && @start {.unit|the systemd unit, such as ziti-router}
@@ -196,7 +196,7 @@ signatures:
         check: run `ps -eo pid,rss,comm --sort=-rss | head`.
         if: {not-text: [Memory cgroup out of memory]}
       - cause: The service's or container's memory limit is too low.
-        check: run `systemctl show <unit> -p MemoryMax`.
+        check: run `systemctl show -p MemoryMax` on the unit.
         confirmed-by: [Memory cgroup out of memory]
       - cause: The process is leaking memory.
         check: track its memory use over several days.
@@ -215,7 +215,7 @@ signatures:
         for: not killed-process
       - investigate: >-
           Compare `anon-rss` in the message with the host's memory. A process that used most of it, and far more than
-          usual, is leaking and needs an upgrade.
+          usual, is probably leaking and needs an upgrade.
         command: free -m
         run-on: the affected host
         for: [killed-process, not own-limit]

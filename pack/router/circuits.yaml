@@ -96,6 +96,7 @@ signatures:
         command: '@start ziti-controller'
         run-on: the controller's host
         for: stopped
+      - confirm: Confirm that the router no longer logs this error.
 
   - id: tunnelled-data-cannot-be-decrypted
     title: Router's tunneler could not decrypt a message

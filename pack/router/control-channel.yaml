@@ -102,7 +102,8 @@ signatures:
         cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     steps:
-      - check: Compare `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts` with the router's CA bundle.
+      - check: Compare the controller's certificate chain with the router's CA bundle.
+        command: openssl s_client -connect {.host}:{.port} -alpn ziti-ctrl -showcerts </dev/null
       - repair: >-
           If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
         command: zlog rules show recipe-controller-certificate
@@ -421,7 +422,7 @@ signatures:
     resolved-meaning: The router exited at every start until the error was corrected.
     causes:
       - cause: The file is missing or not readable by the service user.
-        check: run `ls -l <config>`.
+        check: run `ls -l` on the path in `configFile`.
         if: {text: [no such file or directory, permission denied], not-text: [unable to load identity]}
       - cause: Typical YAML mistakes are a tab, bad indentation and a missing quote.
         confirmed-by: ['yaml: line']
@@ -473,9 +474,11 @@ signatures:
       - The configuration file has an invalid setting, which the message names.
       - cause: A required file is missing, or the router has not been enrolled.
         confirmed-by: [no such file or directory]
-      - cause: 'A value is empty or has the wrong type, or the file is missing `v: 3` at the top.'
-        confirmed-by: [interface conversion, config version mismatch]
-    remedy: Fix the setting named in the panic message, then restart the router.
+      - cause: A value is empty or has the wrong type.
+        confirmed-by: [interface conversion]
+      - cause: 'The file does not have `v: 3` at the top.'
+        confirmed-by: [config version mismatch]
+    remedy: Correct the configuration, then restart the router. If the panic names no setting, review the last edit.
     samples:
       match:
         - "panic: config version mismatch\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/v2/ziti/run.(*RouterAction).Run(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
@@ -548,6 +551,7 @@ signatures:
         command: ziti version
         run-on: the router's host
         warning: upgrading restarts the router and drops all of its connections.
+      - confirm: Confirm that the panic does not recur.
     see-also: After `panic during xgress dial`, the controller logs `timeout creating routes` for the same dial.
     samples:
       match:

@@ -34,10 +34,10 @@ signatures:
         confirmed-by: [resyncing full router data model, requesting re-sync]
       - cause: An update was lost during a reconnect.
         confirmed-by: [gap detected]
-      - cause: The control channel dropped while the router was subscribing to updates.
+      - cause: The control channel dropped or stalled while the router was subscribing to updates.
         check: the router also logs `unable to connect controller`.
         confirmed-by: [error to subscribing]
-      - cause: The router and controller versions are too far apart.
+      - cause: The router and controller versions may be too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [could not unmarshal, could not marshal]
     steps:
@@ -171,9 +171,9 @@ signatures:
       The controller's list of legacy API sessions did not arrive in full within 20 seconds, or used an unsupported
       format. The router may reject clients with legacy API sessions until the sync completes.
     causes:
-      - cause: There are too many API sessions for a slow network or an overloaded controller.
+      - cause: There may be too many API sessions for a slow network or an overloaded controller.
         confirmed-by: [timeout]
-      - cause: The controller and router versions are too far apart.
+      - cause: The controller and router versions may be too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [syncStrategy, sync headers, legacy sync logic]
       - {id: sync-strategy, if: {text: [syncStrategy, sync headers, legacy sync logic]}}
@@ -181,10 +181,11 @@ signatures:
       - repair: Wait for the automatic retry to log `finished synchronizing api sessions`.
         command: "@log ziti-router | grep 'synchronizing api sessions' | tail -3"
         run-on: the router's host
-        for: just-began
+        for: [just-began, not sync-strategy]
       - check: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
         run-on: the controller's host
+        for: not sync-strategy
       - prevent: Upgrade the controller or the router, whichever is older.
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: sync-strategy
@@ -296,12 +297,16 @@ signatures:
       - cause: The router cannot reach any controller.
         check: the router also logs `unable to connect controller`.
         if: {not-text: [has no certificates]}
-      - cause: A control channel exists, but it has no controller certificates.
+      - id: no-certificates
+        cause: A control channel exists, but it has no controller certificates.
         if: {text: [has no certificates]}
     steps:
       - investigate: Find out why the control channel is down; clients retry automatically once it is restored.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
         run-on: the router's host
+        for: not no-certificates
+      - check: Check that the router's controller endpoints start with `tls:`. If they do, report the message as a bug.
+        for: no-certificates
 
   - id: posture-check-crashed-at-router
     title: Posture check evaluation panicked on the router
@@ -319,7 +324,7 @@ signatures:
     causes:
       - id: invalid-semantic
         cause: A multi-process posture check has a semantic other than AllOf or AnyOf.
-        check: run `ziti edge list posture-checks 'id="<id>"' -j`.
+        check: read its `semantic` in `ziti edge list posture-checks 'limit none' -j`.
         if: {text: [invalid semantic]}
       - id: mac-check
         cause: The client has not reported the MAC address or domain that the check requires.
@@ -462,11 +467,11 @@ signatures:
       The model references an entity that it does not contain, or an update arrived out of order. Clients on this
       router may be missing a service or its configs.
     causes:
-      - cause: An update was lost, and the router is requesting a full resync.
+      - cause: An update was lost, and the router is resubscribing to get it.
         check: '`gap detected in data model events, triggering resubscribe` follows.'
         if: {text: [gap detected]}
       - cause: The entity was being deleted at the time.
-        check: the logged ID no longer exists, for example in `ziti edge list services 'id="<id>"'`.
+        check: the logged ID no longer exists, for example in `ziti edge list services 'limit none'`.
       - cause: The controller's database has a dangling reference.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
@@ -500,12 +505,20 @@ signatures:
     causes:
       - cause: The service account lacks write permission on the directory, or the disk is full.
         check: run `ls -ld` and `df -h` on the directory in `error`.
+        if: {not-text: [invalid UTF-8]}
+      - id: not-serialized
+        cause: The model contains a value that cannot be serialized.
+        if: {text: [invalid UTF-8]}
     steps:
       - check: >-
           Check disk space and permissions, and make the directory in `error` writable. The router retries every 30
           seconds by default.
         command: 'df -h; @list-data ziti-router'
         run-on: the router's host
+        for: not not-serialized
+      - investigate: Report the error as a bug.
+        for: not-serialized
+      - confirm: Confirm that the router no longer logs this error.
 
   - id: router-restarts-for-data-model
     title: Router is restarting to switch data model mode

@@ -51,11 +51,11 @@ signatures:
       on another terminator.
     retried: {subject: [destination]}
     meaning: >-
-      The terminator's host is no longer connected to this router. The controller deletes the terminator and tries
-      another one.
+      The router no longer has this terminator. The controller deletes it and tries another one.
     causes:
       - cause: The hosting application had just disconnected.
         check: the router logs `terminator removed from router set` at info level with the same `terminatorId`.
+        if: {not-text: [terminator for destination]}
       - cause: The router restarted, and its hosting applications have not rebound yet.
         check: the router started within the last few minutes.
       - cause: The router cannot remove old terminators from the controller.
@@ -63,9 +63,9 @@ signatures:
     steps:
       - repair: If the errors are occasional, wait for the controller to remove the terminator.
       - check: If they persist, list the service's invalid terminators.
-        command: ziti fabric validate terminators --filter 'service.name="{.service}"'
+        command: ziti fabric validate terminators --filter 'service="{serviceId|the service ID}"'
       - repair: If that lists terminators whose hosts are gone, delete the invalid terminators.
-        command: ziti fabric validate terminators --filter 'service.name="{.service}"' --fix-invalid
+        command: ziti fabric validate terminators --filter 'service="{serviceId|the service ID}"' --fix-invalid
         warning: record any static terminators first; they are not recreated after deletion.
         risky: true
     see-also: The circuit event's failure cause is `ROUTER_ERR_INVALID_TERMINATOR`.
@@ -193,10 +193,10 @@ signatures:
     meaning: The router hosts this service itself, and its connection to the backend failed.
     causes:
       - cause: The backend server is down or listens on a different address or port.
-        check: run `nc -vz <host> <port>` from the router's host or container.
+        check: test the address in the error from the router's host or container.
         if: {state: connect-fails}
       - cause: The router cannot resolve the hostname in host.v1.
-        check: run `getent hosts <name>` on the router.
+        check: run `getent hosts` with that name on the router.
         if: {text: [no such host], state: dns-fails}
       - cause: The host.v1 config uses `127.0.0.1`, which is the router's own host or container.
         if: {text: [127.0.0.1]}
@@ -221,7 +221,7 @@ signatures:
         for: [not too-many-open, connect-fails, server-down]
         risky: true
       - repair: If the address is wrong, correct it in host.v1 or the static terminator. 127.0.0.1 is the router itself.
-        command: ziti edge list service configs {.service}
+        command: ziti edge list service configs {.service,serviceId|the service}
         for: not too-many-open
     see-also: >-
       In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
@@ -257,8 +257,7 @@ signatures:
     causes:
       - cause: The intercept.v1 config covers more addresses, ports or protocols than host.v1 allows.
         check: >-
-          run `ziti edge list service configs <service>` and compare intercept.v1 with `allowedAddresses`,
-          `allowedPortRanges` and `allowedProtocols`.
+          compare the service's intercept.v1 with `allowedAddresses`, `allowedPortRanges` and `allowedProtocols`.
         if: {text: [is not in allowed]}
       - id: required-but-not
         cause: The client dials through an SDK or proxy mode, so there is no intercepted address to forward.
@@ -269,7 +268,7 @@ signatures:
         warning: fixed values send every client of this config to that one destination.
         for: required-but-not
       - check: Find the service's intercept.v1 and host.v1 configs.
-        command: ziti edge list service configs {.service}
+        command: ziti edge list service configs {.service,serviceId|the service}
         for: any
       - repair: >-
           Add {requested|the destination} to `{setting|allowedAddresses}` in host.v1. If it should stay blocked,
@@ -294,13 +293,21 @@ signatures:
       - {text: 'xgress factory [%s] not found', generic: true} # router/env/registry.go; also for a listener at startup
       - cannot dial on invalid address [%s] # router/xgress_transport/dialer.go
       - unable to create dialer for [c/%s] # router/handler_ctrl/route.go
-    capture: [circuitId, binding, destination, serviceId, error]
+    capture:
+      circuitId: circuitId
+      binding: binding
+      destination: destination
+      serviceId: serviceId
+      error: error
+      backend: {field: destination, regex: '^((?:tcp|udp):[\w.-]+:\d+)$'} # only if it is well formed
     meaning: >-
       The terminator's xgress binding is unknown or misconfigured on this router, or its address cannot be parsed.
       Dials to this terminator fail.
     causes:
       - cause: A static terminator has a mistyped binding or an address without the `tcp:` prefix.
-        check: review the Binding and Address columns of `ziti fabric list terminators 'service.name="<name>"'`.
+        check: review the Binding and Address columns of `ziti fabric list terminators`.
+      - cause: The address of the terminator is not in the form `tcp:HOST:PORT` or `udp:HOST:PORT`.
+        if: {text: [not parsed]}
       - id: unable-create-dialer
         cause: The router's configuration has no `edge:` section or has invalid options under `dialers:`.
         if: {text: [unable to create dialer]}
@@ -316,9 +323,9 @@ signatures:
         command: ziti fabric list terminators 'service="{serviceId}"'
       - repair: >-
           Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
-        command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
+        command: ziti fabric create terminator {.service,serviceId|the service} {.router} {backend|the address as tcp:HOST:PORT}
       - check: Check that the replacement is listed, and note the ID of the incorrect terminator.
-        command: ziti edge list service terminators {.service}
+        command: ziti edge list service terminators {.service,serviceId|the service}
       - repair: Once the replacement exists, delete the incorrect terminator.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
@@ -413,7 +420,7 @@ signatures:
         check: look for control channel errors in the router's log.
     steps:
       - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
-        command: '@test-port {.controller|the controller hostname} {.port}'
+        command: '@test-port {.controller|the controller hostname} {.control-port|its control port}' # the line's port is the backend's
         run-on: the router's host
         for: connect-fails
       - repair: Restore connectivity between the router and the controller.

@@ -178,11 +178,11 @@ signatures:
         if: {text: [does not match service session]}
       - cause: The service session token has expired.
         confirmed-by: [token is expired]
-      - cause: The client still holds a session from before the controller was upgraded to 2.0.
+      - cause: The client may still hold a session from before the controller was upgraded to 2.0.
         check: restarting the client fixes it.
         confirmed-by: [unable to get service token either by]
       - cause: The router is missing the token's signing key.
-        confirmed-by: [public key not found, signature is invalid]
+        confirmed-by: [public key not found]
     steps:
       - repair: Restart the client.
         run-on: the client's host
@@ -216,7 +216,7 @@ signatures:
         if: {text: [requires an OIDC API session]}
       - id: service-not-found
         cause: The service name is mistyped, or the service was only just created.
-        check: run `ziti edge list services 'name="<name>"'`.
+        check: look for `serviceName` in `ziti edge list services 'limit none'`.
         if: {text: [service not found by name]}
       - id: no-service-header
         cause: The client's request named no service.
@@ -372,8 +372,8 @@ signatures:
     operation: dial a service
     texts:
       - error creating circuit (%s) # router/xgress_proxy/listener.go
-      - error creating circuit (service with id %s not found) # router/xgress_proxy/listener.go
-      - error creating session (service with id %s not found) # router/xgress_proxy_udp/listener.go
+      - {text: 'error creating circuit (service with id %s not found)', values: [service]} # router/xgress_proxy/listener.go
+      - {text: 'error creating session (service with id %s not found)', values: [service]} # router/xgress_proxy_udp/listener.go
       - error creating session (%s) # router/xgress_proxy_udp/listener.go
       - failure creating circuit # router/xgress_router/request.go
       - failed to send CircuitRequest message (%s) # router/xgress_router/request.go

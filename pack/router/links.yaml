@@ -49,8 +49,9 @@ signatures:
     meaning: Circuits cannot use the link to {.peer|a peer router} until a dial succeeds.
     resolved-meaning: Circuits could not use the link to {.peer|a peer router} during the outage.
     causes:
-      - cause: The peer advertises a malformed link address.
-        if: {text: [error parsing link address]}
+      - id: malformed
+        cause: The peer advertises a malformed link address.
+        if: {text: [error parsing link address … not parsed]}
       - id: no-network-interface
         cause: The interface or address in this router's `link.dialers.bind` no longer exists.
         if: {text: [no network interface found]}
@@ -118,10 +119,10 @@ signatures:
       - check: Check that the advertised address is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
-        for: [connect-fails, not loopback]
+        for: [connect-fails, not loopback, not malformed]
       - repair: If it is unreachable, open or forward the link listener's port.
         run-on: the other router's host
-        for: [connect-fails, not loopback]
+        for: [connect-fails, not loopback, not malformed]
         risky: true
       - repair: If the address is wrong, correct `link.listeners.advertise` and restart the router.
         command: '@restart ziti-router'
@@ -190,10 +191,10 @@ signatures:
     retried: {limit: 10m, once: true}
     meaning: A write to an active link failed, so the router closed the link, which interrupted its circuits.
     causes:
-      - cause: The peer router stopped or restarted.
+      - cause: The peer router may have stopped or restarted.
         check: read the log of the router in `routerId`.
         confirmed-by: [broken pipe, EOF]
-      - cause: The network failed, or a firewall dropped the connection.
+      - cause: The peer router or the network failed, or a firewall dropped the connection.
         confirmed-by: [connection reset by peer, timed out]
       - cause: This router closed the link itself.
         if: {text: [use of closed network connection]}
@@ -211,7 +212,7 @@ signatures:
     operation: establish a link
     texts:
       - router id mismatch on incoming link dial, dropping link connection # router/xlink_transport/connect.go, from 1.7.0
-      - 'received a link dial meant for a different router: ''%s'', closing connection' # router/xlink_transport/connect.go, from 1.7.0
+      - {text: 'received a link dial meant for a different router: ''%s'', closing connection', values: [dialedRouterId]} # router/xlink_transport/connect.go, from 1.7.0
     capture: [routerId, dialedRouterId]
     harmless-note: This is expected for a few minutes after addresses are reassigned.
     retried: {limit: 10m}
@@ -268,28 +269,33 @@ signatures:
       A peer router dialed this one, but link setup failed. The router must verify each dialing peer with a controller
       before it accepts the link.
     causes:
-      - cause: This router is not connected to any controller.
+      - id: no-controller
+        cause: This router is not connected to any controller.
         check: it also logs `unable to connect controller`.
         if: {text: [no controller available]}
       - cause: The controller does not recognize the dialing router or its certificate.
         check: the controller logs `router verification failed`.
         if: {text: [unable to verify link], not-text: [no controller available]}
-      - cause: The controller did not respond within 10 seconds.
-        if: {text: [unable to verify router … for link]}
+      - cause: The controller did not respond within 10 seconds, or the control channel closed.
+        if: {text: [unable to verify router … for link], not-text: [unable to verify router for link]}
       - cause: The link listener had just closed, or the peer disconnected.
         confirmed-by: [link listener is closed, EOF]
     steps:
+      - repair: Restore this router's connection to a controller.
+        for: no-controller
       - check: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links 'true limit none'
         for: no-link
       - check: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
         run-on: the controller's host
+        for: not no-controller
       - repair: >-
-          If a controller rejected it, re-enroll or stop the peer. Otherwise, restore this router's connection to a
+          If a controller rejected it, re-enroll or stop the peer. Otherwise, check this router's connection to a
           controller.
         warning: re-enrolling invalidates the peer's certificate, and stopping it drops all of its connections.
         risky: true
+        for: not no-controller
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router
@@ -319,6 +325,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+      - confirm: Repeat the validation, and confirm that it reports no errors.
 
   - id: link-dial-queue-full
     title: Router could not queue a link dial

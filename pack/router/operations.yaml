@@ -11,7 +11,9 @@ signatures:
     texts:
       - 'API proxy server error: %s' # router/internal/apiproxy/proxy.go
       - API server disrupted, attempting to restart # router/internal/apiproxy/proxy.go
-    capture: [cause]
+    capture:
+      cause: cause
+      listen-port: {field: text, regex: 'listen tcp\d? \S*:(\d+): '}
     meaning: >-
       The router could not bind the `edge.apiProxy` port, which forwards client requests to the controller's API, and
       exited.
@@ -19,10 +21,12 @@ signatures:
       - cause: The port is in use, or the bind address does not exist on this host.
         check: run `sudo ss -ltnp` and `ip addr`.
         confirmed-by: [address already in use, cannot assign requested address]
+      - {id: no-address, if: {text: [cannot assign requested address]}}
     steps:
       - check: Find the process that is using the port.
-        command: '@show-port {.port}'
+        command: '@show-port {listen-port|the port}'
         run-on: the router's host
+        for: not no-address
       - repair: Free the port, or correct `edge.apiProxy.listener`.
         run-on: the router's host
         warning: do not stop another process until you know what depends on it.
@@ -149,7 +153,7 @@ signatures:
       - cause: The control channel dropped immediately after connecting.
         check: '`unable to connect controller` or a reconnect follows.'
         if: {not-text: [could not unmarshal]}
-      - cause: The controller and router versions are too far apart.
+      - cause: The controller and router versions may be too far apart.
         check: compare the Version column of `ziti fabric list routers` with the controller's version.
         confirmed-by: [unmarshal]
       - {id: unreadable-hello, if: {text: [could not unmarshal]}}
@@ -184,16 +188,22 @@ signatures:
     causes:
       - cause: This router version does not support the config type.
         check: compare `configType` with `configs` in `ziti edge list edge-routers 'name="<router>"' -j`.
+      - {id: removal, if: {text: [RemoveController]}}
     steps:
+      - repair: Take no action; the controller withdrew a config that this router had never applied.
+        for: removal
       - check: List the `configs` assigned to the router.
         command: ziti edge list edge-routers 'name="{.router}"' -j
+        for: not removal
       - repair: Remove the config of type `configType` by listing only the configs to keep.
         command: ziti edge update edge-router {.router} --config {.config-to-keep|the config to keep}
         versions: '>=2.1'
         warning: this replaces the whole list, so any config that you omit is removed.
+        for: not removal
       - prevent: If the config is needed, upgrade the router to a version that supports its type.
         run-on: the router's host
         warning: upgrading restarts the router and drops its connections.
+        for: not removal
     see-also: >-
       Configs that are accepted but fail to apply appear only in the controller's `managed config […]` alert events.
 

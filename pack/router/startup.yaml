@@ -100,22 +100,27 @@ signatures:
       - 'invalid SAN URI encountered in configuration file: %s' # router/env/config_edge.go, from 0.32.0
       - 'invalid SAN IP address encountered in configuration file: %s' # router/env/config_edge.go, from 0.32.0
       - could not load [edge.csr] nor [csr] sections, see warnings # router/internal/edgerouter/config.go, until 1.1.20
-    capture: [error]
+    capture:
+      error: error
+      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       The router exited because it could not load `csr` or `edge.csr`, which defines the contents of its certificates.
       In 1.4 and later, non-edge routers need this section too.
     causes:
       - cause: An old transit router configuration is being used with a newer version.
-        check: run `grep -n csr <config>`.
+        check: run `grep -n csr` on the config file.
+        if: {not-text: [invalid SAN, was found but, failed to load]}
       - cause: Incorrect indentation nests `csr` under another section.
         check: compare the file with a newly generated configuration.
+        if: {not-text: [invalid SAN, was found but, failed to load]}
       - cause: The `ip` list contains a DNS name or an address with a port.
         check: the message ends with the invalid value.
+        if: {not-text: [not found, was found but, invalid SAN URI]}
     steps:
       - repair: >-
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
-        command: 'sudo grep -n -A14 csr: {.config|the configuration file}'
+        command: 'sudo grep -n -A14 csr: {.config,config-path|the configuration file}'
         run-on: the affected host
       - check: Print a sample configuration for this version to compare with yours.
         command: ziti create config router edge --routerName example
@@ -147,20 +152,25 @@ signatures:
       - port number for [listeners[%s].options.advertise] for edge binding could not be parssed # router/env/config_edge.go
       - required value [listeners[%s].options.advertise]for edge binding was not found # router/env/config_edge.go
       - required value [listeners[%s].options] for edge binding not found # router/env/config_edge.go
-    capture: [error]
+    capture:
+      error: error
+      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       An `edge` section requires a valid edge listener, so the router exited. Any index in the message counts
       `listeners` entries from 0.
     causes:
       - cause: 'No `listeners` entry has `binding: edge`, `address` and `options.advertise`.'
-        check: run `grep -n -A6 '^listeners' <config>`.
+        check: run `grep -n -A6 '^listeners'` on the config file.
+        if: {not-text: [could not be parssed, not a valid address]}
       - cause: The `advertise` value is not HOST:PORT; it has a `tls:` prefix or a non-numeric port.
+        if: {not-text: [not found, not a valid address, not a map, to be an array]}
       - cause: The `address` value is missing its protocol prefix, as in `tls:0.0.0.0:<port>`.
+        if: {not-text: [not found, could not be parssed, not a map, to be an array]}
       - cause: The router is not meant to serve clients, but still has an `edge` section.
-        check: run `grep -n '^edge' <config>`.
+        check: run `grep -n '^edge'` on the config file.
     steps:
       - repair: 'Add or correct the `binding: edge` entry under `listeners`.'
-        command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
+        command: sudo grep -n -A6 '^listeners' {.config,config-path|the configuration file}
         run-on: the affected host
       - repair: >-
           If the router should not serve clients, move `edge.csr` to the top level, and remove `edge` and its listener.
@@ -216,12 +226,14 @@ signatures:
       - cannot parse [ctrl/endpoints], must be list # router/env/config.go
       - cannot parse [ctrl/bind] (%s) # router/env/config.go
       - cannot parse [ctrl/bind] (no network interface found for %s) # router/env/config.go
-    capture: [error]
+    capture:
+      error: error
+      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       The router exited because it could not parse a controller endpoint or find the interface named in `ctrl.bind`.
     causes:
       - cause: The endpoint is not in the form `tls:<host>:<port>`; for example, it uses `https://` or has no port.
-        check: run `grep -n -A4 '^ctrl' <config>`.
+        check: run `grep -n -A4 '^ctrl'` on the config file.
         if: {not-text: [ctrl/bind, must be list]}
       - id: ctrl-bind
         cause: The interface or address in `ctrl.bind` does not exist or is not up yet at boot.
@@ -230,12 +242,12 @@ signatures:
       - {id: ctrl-endpoints, if: {text: [ctrl/endpoints]}}
     steps:
       - repair: "Set `endpoint: tls:<host>:<port>`, using the controller's control plane port."
-        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
+        command: sudo grep -n -A4 '^ctrl' {.config,config-path|the configuration file}
         run-on: the affected host
         for: not ctrl-bind or ctrl-endpoints
       - repair: >-
           Make `ctrl.endpoints` a list with one `tls:<host>:<port>` entry for each controller's control plane port.
-        command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
+        command: sudo grep -n -A8 '^ctrl' {.config,config-path|the configuration file}
         run-on: the affected host
         for: ctrl-endpoints
       - repair: Set `ctrl.bind` to one of the host's interfaces, or remove it.
@@ -279,22 +291,25 @@ signatures:
       - {text: no network interface found for %s, level: fatal} # transport address.go:384
       - error creating Xlink dialer (%s) # router/router.go, until 2.1.0-pre1
       - error creating Xlink listener (%s) # router/router.go, until 2.1.0-pre1
-    capture: [error]
+    capture:
+      error: error
+      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: The router exited because it could not load a link listener, a link dialer or another `link` setting.
     causes:
       - cause: 'An entry is missing `binding: transport`, or a listener is missing `bind`.'
-        check: run `grep -n -A12 '^link' <config>`.
-        if: {not-text: [error parsing … address in listener config]}
+        check: run `grep -n -A12 '^link'` on the config file.
+        if: {not-text: [error parsing … address in listener config, must be, failed to parse]}
       - cause: An address is not in the form `tls:<host>:<port>`.
+        if: {not-text: [must provide, must express, must be, failed to parse, "missing 'bind'"]}
       - cause: A dialer's `bind` names an interface or address that does not exist on this host.
         check: run `ip addr`.
         confirmed-by: [no network interface found for]
-        if: {not-text: [error parsing … address in listener config]}
+        if: {not-text: [error parsing … address in listener config, must provide, must express, must be, failed to parse, "missing 'bind'"]}
       - cause: A duration has no unit, or a number is out of range.
-        if: {not-text: [error parsing … address in listener config]}
+        if: {not-text: [error parsing … address in listener config, must provide, must express, must be an integer, "missing 'bind'"]}
     steps:
       - repair: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
-        command: sudo grep -n -A12 '^link' {.config|the configuration file}
+        command: sudo grep -n -A12 '^link' {.config,config-path|the configuration file}
         run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
@@ -402,7 +417,7 @@ signatures:
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
         for: not permission-denied or cannot-assign-requested or apply-local-link
-      - repair: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:<port>`.'
+      - repair: If the address does not exist on this host, change it to `0.0.0.0` in `bind` to listen on all interfaces.
         run-on: the affected host
         for: not permission-denied or address-already-in or apply-local-link
       - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
@@ -492,6 +507,7 @@ signatures:
     capture:
       error: error
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
+      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       A `ctrl.listeners` entry, which lets controllers dial the router in 2.0 and later, is invalid or its port could
       not be bound. The router exited.
@@ -501,7 +517,7 @@ signatures:
         check: run `sudo ss -ltnp`.
         if: {text: [address already in use]}
       - cause: The address does not exist on this host or is not in the form `tls:<address>:<port>`.
-        check: compare `ip addr` with `grep -n -A8 '^ctrl' <config>`.
+        check: compare `ip addr` with `grep -n -A8 '^ctrl'` on the config file.
         if: {not-text: ["missing 'bind'", must be a list, must be a map]}
     steps:
       - check: Find the process that is using the port.
@@ -511,7 +527,7 @@ signatures:
       - repair: >-
           Correct the `ctrl.listeners` entry, or free its port if that is in use. A router that dials its controllers
           does not need the entry.
-        command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
+        command: sudo grep -n -A8 '^ctrl' {.config,config-path|the configuration file}
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
