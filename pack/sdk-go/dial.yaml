@@ -10,14 +10,20 @@ signatures:
     operation: dial a service
     texts:
       - service not available for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
-      - service '%s' not found # sdk-golang/ziti/ziti.go, until 1.9.0
+      - {text: "service '%s' not found", values: [service]} # sdk-golang/ziti/ziti.go, until 1.9.0
       - service '%s' not found in ziti network # sdk-golang/ziti/ziti.go, from 0.21.2
       - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
     unless:
       - {text: error creating circuit} # a router's listener, which needs no policy
       - {msg: {prefix: failure creating Bind session}} # see go-hosted-service-gone
       - {msg: {prefix: failed to create bind session}}
-    capture: [error]
+    capture:
+      error: error
+      service-name:
+        - {field: msg, regex: '\bservice ([^\s"'']+) not found'}
+        - {field: error, regex: '\bservice ([^\s"'']+) not found'}
+        - {field: msg, regex: 'not available for service "([^"]+)"'}
+        - {field: error, regex: 'not available for service "([^"]+)"'}
     harmless-note: >-
       This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new
       services.
@@ -31,7 +37,7 @@ signatures:
       - cause: No Dial or Bind policy links the identity to the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
       - cause: The service name is mistyped; names are case-sensitive.
-        check: run `ziti edge list services 'name="<service>"'`.
+        check: compare it with the names in `ziti edge list services`.
       - cause: >-
           The client has not refreshed its services since access was granted. `ziti tunnel` polls every 15 seconds (in
           proxy mode, only at startup), and most applications every 5 minutes.
@@ -40,12 +46,12 @@ signatures:
       - repair: Start the zrok share again. For a private share, restart `zrok access` with the current token.
         for: error-dialing
       - check: Check that a service with exactly this name exists.
-        command: ziti edge list services 'name="{.service}"'
+        command: ziti edge list services 'name="{.service,service-name}"'
       - check: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
       - repair: >-
           If the identity should have access but does not, create a policy, using `Bind` instead of `Dial` for hosting.
-        command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service}
+        command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service,service-name}
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not error-dialing
         risky: true
@@ -86,18 +92,25 @@ signatures:
       - access denied for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - posture check failed for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - session invalid for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
-    capture: [error]
+    capture:
+      error: error
+      service-name:
+        - {field: msg, regex: 'for service "([^"]+)"'}
+        - {field: error, regex: 'for service "([^"]+)"'}
+      check-id:
+        - {field: msg, regex: 'failing posture checks: \[([^\s\]]+)'}
+        - {field: error, regex: 'failing posture checks: \[([^\s\]]+)'}
     harmless-note: One `session invalid` is expected after a controller or router restart.
     retried: {}
     meaning: The router denied the request.
     causes:
       - id: access-denied
-        cause: The service policy was just removed.
+        cause: The identity failed its access check for the service, as when no service policy grants access.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [access denied]}
       - id: posture-check-failed
         cause: The device fails a process, domain, OS version or MFA posture check.
-        check: run `ziti edge list posture-checks 'id="<id>"'` with an ID from the message.
+        check: look up the IDs from the message in `ziti edge list posture-checks`.
         if: {text: [posture check failed]}
       - id: session-invalid
         cause: The API session or service session is invalid, or the policies do not allow this edge router.
@@ -107,10 +120,10 @@ signatures:
       - repair: Retry, because the client replaces an invalid session automatically.
         for: session-invalid
       - check: If the error persists, check that the identity and the service have an edge router in common.
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
         for: session-invalid
       - check: Check that the identity has access to the service.
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
         for: [access-denied, no-service-policy]
       - repair: If it should have access, add it to a Dial or Bind policy for the service.
         warning: >-
@@ -118,7 +131,7 @@ signatures:
         for: access-denied
         risky: true
       - check: Look up the failed posture check by the ID in the message.
-        command: ziti edge list posture-checks 'id="{.id}"'
+        command: ziti edge list posture-checks 'id="{check-id}"'
         for: posture-check-failed
       - repair: Meet the requirement, for example by starting the process, updating the OS or entering an MFA code.
         run-on: the user's device
@@ -149,8 +162,9 @@ signatures:
       - cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [available], not-text: [refresh errored, unable to list edge routers]}
-      - cause: The request to the controller for the service's routers failed with the error in the message.
-        if: {text: [refresh errored, unable to list edge routers]}
+      - id: list-failed
+        cause: The request to the controller for the service's routers failed with the error in the message.
+        if: {text: [refresh errored, unable to list edge routers], not-text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
         check: run `nc -vz <router-address> <port>` with an address from `ziti edge list edge-routers -j`.
         if: {text: [connected in time], state: connect-fails}
@@ -171,10 +185,11 @@ signatures:
         risky: true
       - check: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
+        for: not list-failed
       - check: Test one of those addresses.
         command: '@test-port {.router-address} {.port}'
         run-on: the affected host
-        for: connect-fails
+        for: [connect-fails, not list-failed]
     see-also: >-
       Each router's connection error, such as `dial tcp …`, is logged separately, with the router's name in the
       `router` field.
@@ -194,18 +209,22 @@ signatures:
     retried: {}
     meaning: The client skipped a URL that an edge router advertises.
     causes:
-      - cause: The listener uses a protocol that the application does not support, such as `wss`.
+      - id: websocket
+        cause: The listener uses a protocol that the application does not support, such as `wss`.
         confirmed-by: ['address (ws:', 'address (wss:']
+        headline: Go SDK client does not support an edge router's WebSocket listener
       - cause: The listener's `advertise` value is not a valid HOST:PORT.
     steps:
       - check: Check that `supportedProtocols` has a valid `tls` URL for the router.
         command: ziti edge list edge-routers 'limit none' -j
+        for: websocket
       - repair: If it does not, add or correct a `tls` edge listener and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to
           `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
+        for: websocket
     samples:
       match:
         - '{"error":"address (wss:er1.example.com:3023) not parsed","file":"github.com/openziti/sdk-golang/ziti/ziti.go:1412","level":"error","msg":"failed to parse url[wss:er1.example.com:3023]","router":"er1","time":"2026-11-22T20:02:53.424Z"}'

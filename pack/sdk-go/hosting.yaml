@@ -11,7 +11,7 @@ signatures:
     texts:
       - service access denied, stopping listener # sdk-golang/ziti/ziti.go, from 1.5.2
       - service access lost, closing service listener # sdk-golang/ziti/ziti.go, from 1.2.8
-      - identity does not have permission to bind service '%s', or service does not exist # sdk-golang/ziti/ziti.go, from 1.2.8
+      - {text: "identity does not have permission to bind service '%s', or service does not exist", values: [service]} # sdk-golang/ziti/ziti.go, from 1.2.8
       - {text: 'router indicated unfixable hosting error, closing listener', level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
       - closing listener for service # tunnel/provider.go
       - disconnected for longer than configured connect timeout. closing # sdk-golang/ziti/ziti.go, older releases
@@ -26,15 +26,18 @@ signatures:
       - cause: Bind permission was revoked, or the service was deleted.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         confirmed-by: [service access denied, service access lost, does not have permission to bind]
-      - cause: A router reported a non-retriable hosting error.
+      - id: router-error
+        cause: A router reported a non-retriable hosting error.
         check: the preceding `router reported hosting error` gives the reason.
-        confirmed-by: [unfixable hosting error]
-      - cause: The application is shutting down, or the service was changed.
+        if: {text: [unfixable hosting error]}
+      - cause: The listener closed, as it does at shutdown, on a service change or after a hosting error.
         check: look for `stopping tunnel for unavailable service` nearby.
-        if: {text: [closing listener for service]}
+        if: {text: [closing listener for service], not-text: [does not have permission to bind]}
       - cause: The application had no Bind session or edge router for longer than its connect timeout.
         if: {text: [disconnected for longer]}
     steps:
+      - check: Find the reason in the preceding `router reported hosting error` line.
+        for: router-error
       - check: 'Check that the identity still has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
         for: no-service-policy
@@ -85,10 +88,10 @@ signatures:
     texts:
       - failed to create session to bind service, will retry # sdk-golang/ziti/ziti.go, from 1.5.2
       - 'creating listener failed after %sms: %s' # sdk-golang/ziti/ziti.go
-      - failure refreshing bind session even after re-authenticating api session. service %s # sdk-golang/ziti/ziti.go
+      - {text: 'failure refreshing bind session even after re-authenticating api session. service %s', values: [service]} # sdk-golang/ziti/ziti.go
       - failed to to refresh session %s # sdk-golang/ziti/ziti.go
       - failed to create bind session for service %s # sdk-golang/ziti/ziti.go
-      - failure creating Bind session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
+      - {text: 'failure creating Bind session to service %s', values: [service]} # sdk-golang/ziti/ziti.go, from 0.20.7
       - 'router reported hosting error: %s' # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
       - failed to bind # sdk-golang/ziti/edge/network/hosting_conn.go
       - 'bind request resulted in disconnect. msg: (%s)' # sdk-golang/ziti/edge/network/hosting_conn.go
@@ -255,11 +258,12 @@ signatures:
       - {id: end-end-encrypted, if: {text: [end-to-end-encrypted]}}
     steps:
       - check: Check whether the service still requires encryption.
-        command: ziti edge list services 'name="{.service}"'
+        command: ziti edge list services 'name="{.service}" or id="{.service}"'
       - repair: If encryption was turned off on purpose, or no key could be generated, restart the application.
         warning: restarting drops the application's connections.
       - repair: If clients connect through a router's listener, have them use a tunneler or an SDK instead.
         for: not unable-setup-encryption or end-end-encrypted
+      - confirm: Open a new connection, and confirm that this message does not recur.
     see-also: >-
       While a service requires encryption, the controller rejects an SDK's or tunneler's dial if either side sends no
       key, with `encryption required on service`.
@@ -286,6 +290,7 @@ signatures:
     causes:
       - cause: Data was lost or reordered on the path.
         check: search the routers' logs for this `circuitId`.
+        if: {not-text: [crypto failure, failed to write crypto header]}
       - cause: The peer closed the connection during setup.
         confirmed-by: [EOF, closed]
     steps:

@@ -73,7 +73,7 @@ signatures:
     program: sdk
     operation: load an identity
     texts:
-      - 'config file (%s) is not found' # sdk-golang/ziti/config.go
+      - {text: 'config file (%s) is not found', values: [path]} # sdk-golang/ziti/config.go
       - could not parse ZtAPI from configuration as URI # sdk-golang/ziti/contexts.go
     meaning: >-
       The configured path does not contain a valid, enrolled identity file. The SDK also reports an unreadable file as
@@ -145,8 +145,11 @@ signatures:
     meaning: An auth policy or posture check requires MFA, but no code was entered or it could not be verified.
     causes:
       - cause: The application runs unattended, with no user to enter a code.
+        if: {not-text: [could not request totp token]}
       - cause: The application has no MFA handler (`AddMfaTotpCodeListener`).
+        if: {not-text: [could not request totp token]}
       - cause: The code was wrong.
+        if: {not-text: [totp code provider, error getting totp code]}
       - id: unexpected-response-code
         cause: The request to the controller failed.
         if: {text: [unexpected response code, enrollment start failed, enrollment verification failed]}
@@ -223,10 +226,13 @@ signatures:
       The client could not list processes, or could not read the required process's executable or signature. Posture
       checks that need this data fail.
     causes:
-      - cause: The client's user lacks permission to read the executable.
-        check: run `ls -l <file>`.
-        if: {not-text: [total processes found was zero]}
-      - cause: On Windows, the executable's signature could not be parsed.
+      - id: unreadable
+        cause: The client's user lacks permission to read the executable.
+        check: read the executable as the client's user.
+        if: {not-text: [total processes found was zero, could not read process signatures]}
+        confirmed-by: [permission denied, Access is denied]
+      - id: bad-signature
+        cause: On Windows, the executable's signature could not be parsed.
         if: {text: [could not read process signatures]}
       - id: total-processes-found
         cause: The client cannot see any processes because it runs in a container or /proc is hidden.
@@ -236,12 +242,15 @@ signatures:
       - check: Check that the client's user can read the executable.
         command: ls -l {.file}
         run-on: the affected host
-        for: not total-processes-found
+        for: unreadable
       - repair: If it cannot, grant read access, or remove the hash and signer requirements from the posture check.
         run-on: the affected host
         warning: without a hash or signer, any executable at that path passes the check.
-        for: not total-processes-found
+        for: unreadable
         risky: true
+      - repair: Reinstall the program that the posture check requires from a correctly signed package.
+        run-on: the affected host
+        for: bad-signature
       - repair: Run the client where it can see the host's processes.
         run-on: the affected host
         for: total-processes-found
@@ -301,7 +310,7 @@ signatures:
     operation: refresh the service list
     texts:
       - failed to parse config[%s] for service[%s] # sdk-golang/ziti/ziti.go
-      - failed to parse config data for service %s type %s # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
+      - {text: 'failed to parse config data for service %s type %s', values: [service, _]} # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
     capture: [error]
     meaning: >-
       The client ignores this config. Without `intercept.v1`, applications cannot dial the service by address, but
@@ -325,9 +334,9 @@ signatures:
     program: sdk
     operation: load an identity
     texts:
-      - failed to load config from file '%s' # sdk-golang/ziti/collection.go, from 0.20.7
-      - failed to create context from '%s' # sdk-golang/ziti/collection.go, from 0.20.7
-      - 'failed to load ziti configuration from %s: %s' # ziti/tunnel/root.go
+      - {text: "failed to load config from file '%s'", values: [file]} # sdk-golang/ziti/collection.go, from 0.20.7
+      - {text: "failed to create context from '%s'", values: [file]} # sdk-golang/ziti/collection.go, from 0.20.7
+      - {text: 'failed to load ziti configuration from %s: %s', values: [file, _]} # ziti/tunnel/root.go
       - could not create ziti sdk context # ziti/tunnel/root.go
       - 'failed to scan directory %s: %s' # ziti/tunnel/root.go
     capture: [error]
@@ -336,9 +345,11 @@ signatures:
       environment variable skips this one.
     causes:
       - cause: The path is wrong, or the user lacks permission to read the file or its key.
-        check: run `ls -l <file>` as the application's user.
-      - cause: The file is empty or truncated, or the directory contains an unrelated JSON file.
-        check: '`head -c 200 <file>` should start with `{` and show `ztAPI` and `id`.'
+        check: read the file as the application's user.
+      - id: corrupt
+        cause: The file is empty, truncated or not an identity file.
+        check: the file should start with `{` and contain `ztAPI` and `id`.
+        confirmed-by: [unexpected end of JSON input, invalid character]
       - id: failed-scan-directory
         cause: The identity directory does not exist or cannot be listed.
         if: {text: [failed to scan directory]}
@@ -348,23 +359,32 @@ signatures:
       - check: Check that the application's user can read the file and any key file that it references.
         command: ls -l {.file|the identity file}
         run-on: the affected host
+        for: not corrupt or failed-scan-directory
       - check: Check that the file starts with `{` and contains `ztAPI` and `id`.
         command: head -c 200 {.file|the identity file}
         run-on: the affected host
         warning: do not share the output; it may contain a private key.
+        for: [corrupt, not failed-scan-directory]
+      - repair: If the path or the permissions are wrong, correct them and start the application.
+        run-on: the affected host
+        for: not corrupt or failed-scan-directory
       - repair: >-
           If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
         command: sudo mv {.file|the identity file} {.other-folder|another directory}/
         run-on: the affected host
         warning: do not delete the file; it may hold the only copy of the private key.
-      - repair: Restore the file from a backup.
+        for: [corrupt, not failed-scan-directory]
+      - repair: If the file is corrupt or lost, restore it from a backup.
         run-on: the affected host
+        for: [corrupt, not failed-scan-directory]
       - repair: If there is no backup, issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
         warning: anyone with this token can enroll as the identity, so transfer it securely.
+        for: [corrupt, not failed-scan-directory]
       - repair: Enroll to a new identity file and start the application with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
         run-on: the affected host
+        for: [corrupt, not failed-scan-directory]
     see-also: '`ziti tunnel` names each file in a preceding `loading identity:` message.'
 
   - id: go-enrol-trouble
@@ -443,6 +463,7 @@ signatures:
       - repair: Restart the application.
         run-on: the affected host
       - prevent: Report this message to the application's developers.
+      - confirm: Confirm that the application stays up.
 
   - id: go-router-connection-noise
     title: Routine Go SDK connection or session event

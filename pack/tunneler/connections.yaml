@@ -80,17 +80,21 @@ signatures:
     texts:
       - 'error while handling udp event: %s' # tunnel/udp_vconn/manager.go
       - 'error while getting original destination packet: %s' # tunnel/intercept/tproxy/tproxy_linux.go
+    capture:
+      listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     harmless-note: This is harmless with `use of closed network connection`.
     harmless:
       - {when: {text: use of closed network connection}}
     retried: {}
     meaning: The UDP flow failed. The message does not identify the service.
     causes:
-      - cause: >-
+      - id: port-in-use
+        cause: >-
           A local process has bound the same UDP port on all addresses, such as a DNS server when a service intercepts
           port 53.
-        check: run `sudo ss -lunp 'sport = :<port>'`.
-        if: {text: [address already in use]}
+        check: run `sudo ss -lunp`.
+        if: {not-text: [too many open files, use of closed network connection, original destination]}
+        confirmed-by: [address already in use]
       - id: too-many-open
         cause: The tunneler ran out of file descriptors; each UDP flow holds one for several minutes.
         check: run `grep 'open files' /proc/PID/limits`.
@@ -107,13 +111,13 @@ signatures:
           If the error persists, report it to OpenZiti with the kernel version and the service's intercept config.
         for: original-destination
       - check: Check whether a process has bound the service's port on all addresses.
-        command: '@show-port {.port}'
+        command: '@show-port {listen-port}'
         run-on: the tunneler's host
-        for: not too-many-open or use-closed-network or original-destination
+        for: port-in-use
       - repair: If so, bind that process to a specific address.
         run-on: the tunneler's host
         warning: clients that reach it through the host's other addresses will lose access.
-        for: not too-many-open or use-closed-network or original-destination
+        for: port-in-use
       - prevent: >-
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
           restart the tunneler. Otherwise, look for a leak.
@@ -143,6 +147,7 @@ signatures:
       - check: If the drops persist, look for `tunnel failed` with the sender's address in `src`, and fix that error.
         command: "@log ziti-router | grep 'tunnel failed'"
         run-on: the tunneler's host (paths are for a packaged router)
+      - confirm: Send the UDP traffic again, and confirm that the drops have stopped.
 
   - id: tunnel-dns-upstream-no-answer
     title: Tunneler's upstream DNS query failed
@@ -151,18 +156,18 @@ signatures:
     program: tunnel
     operation: resolve DNS names
     texts:
-      - 'upstream query to %s failed: %s' # tunnel/dns/server.go, from 2.0.0
+      - {text: 'upstream query to %s failed: %s', values: [endpoint, _]} # tunnel/dns/server.go, from 2.0.0
     harmless-note: Occasional failures are harmless if another upstream responds.
     retried: {noise: 10}
     meaning: An upstream server did not answer a forwarded query for a name that belongs to no service.
     causes:
       - cause: The `dnsUpstream` server is down or unreachable.
-        check: run `dig @<server> example.com`.
+        check: query it with `dig`.
       - cause: Queries are looping because the upstream is the tunneler itself or forwards back to it.
         check: compare `dnsUpstream` with `resolver` and `resolvectl dns`.
     steps:
       - check: Query the upstream server directly.
-        command: dig @{.server} example.com
+        command: dig @{.host} -p {.port} example.com
         run-on: the tunneler's host
       - repair: >-
           Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
@@ -236,6 +241,7 @@ signatures:
     steps:
       - check: If the service is not re-added, check the identity's access to it.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+      - confirm: If the identity should have access, confirm that the service works through this tunneler again.
 
   - id: service-settings-not-readable
     title: Tunneler cannot decode a service config
@@ -245,19 +251,27 @@ signatures:
     operation: refresh the service list
     texts:
       - 'unable to decode service config structure: %s' # tunnel/entities/service.go
-    capture: [service, serviceName]
+    capture:
+      service: service
+      serviceName: serviceName
+      service-name: {field: msg, regex: 'config of type \S+ for service (.+)'}
     meaning: >-
       One of the service's configs, such as `intercept.v1` or `host.v1`, contains a value that this tunneler cannot
       parse.
     causes:
-      - cause: The field named in the message has a value that the schema allows, such as the invalid duration `1d12h`.
+      - id: bad-value
+        cause: The field named in the message has a value that only the schema accepts, such as the duration `1d12h`.
         check: run `ziti edge list service configs <service> -j`.
+        confirmed-by: [in duration, invalid duration]
       - cause: The config was written for a newer tunneler version.
     steps:
       - check: Inspect the field named in the message.
-        command: ziti edge list service configs {service} -j
+        command: ziti edge list service configs {service,service-name} -j
+        for: bad-value
       - repair: Correct the value in the config.
         warning: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
+        for: bad-value
+      - confirm: Confirm that the service works through this tunneler.
 
   - id: story-tunnel-stopped
     title: Tunneler is shutting down cleanly
@@ -353,9 +367,11 @@ signatures:
       The service is still intercepted, but without that option. Without `sourceIp`, the server sees the hosting
       tunneler's address; without `dialOptions.identity`, dials do not target a specific terminator.
     causes:
-      - cause: The template is missing a closing bracket.
+      - id: unclosed
+        cause: The template is missing a closing bracket.
         check: run `ziti edge list service configs <service> -j`.
         if: {text: ['unclosed $tunneler_id.appData[']}
+        headline: 'Tunneler could not expand an intercept.v1 template: a closing bracket is missing'
       - cause: The tunneler could not fetch its identity from the controller.
         check: look for controller errors at the same time.
     steps:
@@ -370,6 +386,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: not unclosed
     see-also: >-
       Without `dialOptions.identity`, dials fail with `has no terminators for instanceId` if every host binds with a
       name.

@@ -62,6 +62,7 @@ signatures:
           it ahead of the host's other DNS servers.
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
+        for: not invalid-resolver-configuration
       - repair: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`, leaving the other lines
           unchanged.
@@ -191,6 +192,9 @@ signatures:
       - id: not-writable
         cause: The tunneler's user lacks permission to write to the file.
         if: {text: [permission denied]}
+      - id: no-file
+        cause: The file that `resolver` names does not exist.
+        if: {text: [no such file or directory]}
     steps:
       - repair: Make the file in `resolver` writable by the tunneler's user, and by no other unprivileged user.
         run-on: the tunneler's host
@@ -201,6 +205,9 @@ signatures:
         command: sudo systemctl edit ziti-router
         run-on: the tunneler's host (paths are for a packaged router)
         for: read-only-file
+      - repair: Create the file, or correct its path in `resolver`.
+        run-on: the tunneler's host
+        for: no-file
       - repair: Restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)

@@ -54,7 +54,8 @@ signatures:
       - cause: An `allowedSourceAddresses` entry is not a valid IP address or CIDR.
         check: run `ziti edge list service configs <service> -j`.
         if: {text: [failed to parse allowed source address]}
-      - cause: This option is supported only on Linux.
+      - id: other-os
+        cause: This option is supported only on Linux.
         if: {text: [not implemented on this operating system]}
     steps:
       - repair: >-
@@ -74,6 +75,11 @@ signatures:
           Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
         command: ziti edge list service configs {.service} -j
         warning: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
+        for: not other-os
+      - repair: Host the service on Linux, or remove `allowedSourceAddresses` from `host.v1`.
+        warning: >-
+          if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
+        for: other-os
     see-also: >-
       In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
       Use `ziti edge list service terminators SERVICE` to see whether it is hosted.
@@ -239,7 +245,10 @@ signatures:
     operation: run a service health check
     texts:
       - health check failed # tunnel/health/health.go
-    capture: [name, error]
+    capture:
+      name: name
+      error: error
+      service-name: {field: name, regex: '^(.+)_\d+_\d+$'}
     harmless-note: This is expected while the backend restarts, provided that a later check passes.
     retried: {subject: [name]}
     meaning: >-
@@ -251,13 +260,13 @@ signatures:
         check: run `ziti edge list service configs <service> -j`.
     steps:
       - check: Test the connection to the backend server.
-        command: '@test-port {.address} {.port}'
+        command: '@test-port {.host} {.port}'
         run-on: the tunneler's host
         for: connect-fails
       - repair: Start the backend server, or restore connectivity to it.
         for: [connect-fails, server-down]
       - repair: If the backend is healthy, correct the health check in the service's host config.
-        command: ziti edge list service configs {.service} -j
+        command: ziti edge list service configs {.service,service-name} -j
     see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
   - id: tunnel-health-not-reported

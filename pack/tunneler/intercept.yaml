@@ -188,22 +188,27 @@ signatures:
           usually hides this reason.
         check: compare the number of `adding … to resolver` messages with `dns intercept IP range`.
         confirmed-by: [ip range exhausted]
-      - cause: The service uses a wildcard domain, which a `file://` resolver does not support.
+      - id: hosts-file
+        cause: The service uses a wildcard domain, which a `file://` resolver does not support.
         check: review the tunneler's `resolver` setting.
         confirmed-by: [to hostfile resolver]
+        if: {not-text: [unresolvable hostname, ip range exhausted]}
     steps:
       - investigate: Compare the size of the range with the number of hostnames in use.
         command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
-      - prevent: >-
-          If the DNS IP range is full, enlarge `dnsSvcIpRange`. For a `file://` resolver, replace wildcards with
-          hostnames.
+        for: not hosts-file
+      - prevent: If the DNS IP range is full, enlarge `dnsSvcIpRange`.
         run-on: the tunneler's host
         warning: choose an unused range; real hosts inside it become unreachable.
+        for: not hosts-file
       - repair: If you changed the range, restart the tunneler.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: not hosts-file
+      - repair: For a `file://` resolver, replace the wildcards in the service's intercept config with hostnames.
+        for: hosts-file
     see-also: >-
       This error is wrapped in `failed to intercept service`. Wildcard names get an address on their first query; if
       none is left, the query is REFUSED and nothing is logged.
@@ -218,7 +223,7 @@ signatures:
       - 'failed to create TCP listener for service: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create UDP listener for service: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'error setting IP_TRANSPARENT socket option: %s' # tunnel/intercept/tproxy/tproxy_linux.go
-      - 'service %s has no supported protocols (tcp, udp). Service protocols: %s' # tunnel/intercept/tproxy/tproxy_linux.go, from 0.32.0
+      - {text: 'service %s has no supported protocols (tcp, udp). Service protocols: %s', values: [service, _]} # tunnel/intercept/tproxy/tproxy_linux.go, from 0.32.0
     capture: [serviceId, serviceName]
     meaning: Without a local listener, the service is not intercepted on this host.
     causes:
@@ -256,7 +261,7 @@ signatures:
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: [not no-supported-protocols, any]
       - repair: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
-        command: ziti edge list service configs {serviceId} -j
+        command: ziti edge list service configs {serviceId,service} -j
         for: no-supported-protocols
     see-also: This error is wrapped in `failed to intercept service`.
 
@@ -272,11 +277,14 @@ signatures:
       - unable to resolve binding '%s' on service '%s' for tcp proxy (%s) # tunnel/intercept/proxy/proxy.go, from 1.7.0
       - unable to resolve binding '%s' on service '%s' for udp proxy (%s) # tunnel/intercept/proxy/proxy.go, from 1.7.0
       - unexpected proxy protocol '%s' for service '%s' # tunnel/intercept/proxy/proxy.go, from 1.7.0
-    capture: [details, relatedEntities]
+    capture:
+      details: details
+      relatedEntities: relatedEntities
+      listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: The listener did not start, so the service is unreachable through this host.
     causes:
       - cause: Another process or service is using the port.
-        check: run `sudo ss -ltunp 'sport = :<port>'`.
+        check: run `sudo ss -ltunp`.
         if: {text: [address already in use]}
       - id: permission-denied
         cause: The port is below 1024, and the process is missing CAP_NET_BIND_SERVICE.
@@ -299,7 +307,7 @@ signatures:
       - repair: List only `tcp` or `udp` under `protocols` in the `proxy.v1` config.
         for: unexpected-proxy-protocol
       - check: Find the process that is using the port.
-        command: '@show-port {.port}'
+        command: '@show-port {listen-port}'
         run-on: the tunneler's host
         for: not permission-denied or unable-resolve-binding or unexpected-proxy-protocol
       - repair: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.

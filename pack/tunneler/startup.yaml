@@ -104,11 +104,14 @@ signatures:
         if: {text: [iptables, lanIf]}
       - {id: denied, confirmed-by: [operation not permitted, permission denied]}
       - {id: other-error, if: {text: [lanIf, fork/exec, executable file not found, Table does not exist]}}
+      - id: other-os
+        cause: The `tproxy` mode works only on Linux.
+        if: {text: [tproxy not supported on]}
     steps:
       - check: Check whether the process is root or has CAP_NET_ADMIN.
         command: systemctl show ziti-router -p User -p AmbientCapabilities
         run-on: the tunneler's host (paths are for a packaged router)
-        for: not denied or other-error
+        for: not denied or other-error or other-os
       - repair: >-
           For the router's Linux package, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under
           `[Service]`, and start the router.
@@ -116,24 +119,28 @@ signatures:
         run-on: the tunneler's host (paths are for a packaged router)
         if: {platform: package}
         risky: true
-        for: [denied, not other-error]
+        for: [denied, not other-error or other-os]
       - repair: 'In Docker, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
         command: docker compose up -d
         run-on: the container host
         warning: recreating the container destroys any router files that are not in a volume.
         if: {platform: docker}
         risky: true
-        for: [denied, not other-error]
+        for: [denied, not other-error or other-os]
       - repair: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
         if: {platform: kubernetes}
         risky: true
-        for: [denied, not other-error]
+        for: [denied, not other-error or other-os]
       - repair: If you use `ziti tunnel tproxy` or `ziti tunnel run`, run it as root.
         run-on: the tunneler's host
         risky: true
-        for: [denied, not other-error]
-      - repair: 'Fix the iptables or `lanIf` error: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.'
+        for: [denied, not other-error or other-os]
+      - repair: >-
+          Fix the logged error: see `tunnel-iptables-unusable`, `tunnel-lan-interface-unknown` or
+          `tunnel-diverter-failed`.
         for: other-error
+      - repair: To intercept traffic on this host, use ziti-edge-tunnel or Ziti Desktop Edge instead.
+        for: other-os
       - repair: >-
           If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.
         run-on: the tunneler's host
@@ -252,12 +259,12 @@ signatures:
       startup; `diverter command failed` leaves a stale rule after a service is removed or changed.
     causes:
       - cause: The diverter is missing from that path or is not executable by this user.
-        check: run `ls -l <program>` and `<program> -V`.
+        check: run the logged command as the tunneler's user.
       - cause: The diverter itself failed, for example because it lacks eBPF privileges.
         check: read `output:`, which the startup message prints as a list of character codes.
     steps:
       - check: Run the diverter manually as the tunneler's user.
-        command: '{.program} -V'
+        command: '{.program|the path of the diverter} -V'
         run-on: the tunneler's host
       - repair: 'To use iptables instead, set `mode: tproxy` or omit `--diverter`, and restart the tunneler.'
         command: '@restart ziti-router'
@@ -274,7 +281,7 @@ signatures:
     program: tunnel
     operation: intercept a service
     texts:
-      - error decoding service config of type %s for service %s # tunnel/intercept/svcpoll.go
+      - {text: 'error decoding service config of type %s for service %s', values: [_, service]} # tunnel/intercept/svcpoll.go
       - error loading dynamic service proxy configuration # tunnel/intercept/proxy/proxy.go, from 1.7.0
     capture: [service, error]
     meaning: >-
@@ -321,23 +328,31 @@ signatures:
     capture: [error]
     meaning: The message ends with the startup option value that the tunneler could not use.
     causes:
-      - cause: >-
+      - id: service-list
+        cause: >-
           A proxied service is not in the form `<name>:<port>`, with an optional `:tcp` or `:udp`, or its name contains
           a colon.
         confirmed-by: [invalid argument, invalid port, invalid protocol]
         if: {not-text: [unsupported tunnel mode]}
-      - cause: The tunnel listener's `mode` is not `tproxy`, `host` or `proxy`.
+      - id: unknown-mode
+        cause: The tunnel listener's `mode` is not `tproxy`, `host` or `proxy`.
         if: {text: [unsupported tunnel mode]}
     steps:
+      - repair: Set `mode` in the router's tunnel listener to `tproxy`, `host` or `proxy`.
+        run-on: the tunneler's host
+        for: unknown-mode
       - repair: >-
           Correct the logged value. Specify proxied services as `<name>:<port>`, `<name>:<port>:tcp` or
           `<name>:<port>:udp`.
         run-on: the tunneler's host
+        for: service-list
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
+        for: any
       - repair: If the service name contains a colon, set its port in a `proxy.v1` config instead.
         versions: '>=1.7'
+        for: service-list
 
   - id: tunnel-working-directory-missing
     title: 'Tunneler exited: cannot resolve a relative identity directory'

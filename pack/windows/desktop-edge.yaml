@@ -28,6 +28,9 @@ signatures:
         run-on: the client
       - investigate: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
         run-on: the client
+      - confirm: Confirm that the service is running.
+        command: Get-Service ziti
+        run-on: the client (PowerShell)
     see-also: '`appears blocked and has been for N times` precedes this message.'
 
   - id: windows-tunneler-down
@@ -102,7 +105,7 @@ signatures:
       - check: List the NRPT rules.
         command: Get-DnsClientNrptRule
         run-on: the client (PowerShell)
-      - repair: If they are missing, let the tunneler run PowerShell, then restart the service.
+      - repair: If they are missing or stale, let the tunneler run PowerShell, then restart the service.
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: restarting drops all connections through the tunneler.
@@ -165,6 +168,7 @@ signatures:
         for: being-deleted
       - repair: Run the command again from an administrator console.
         run-on: the client
+      - confirm: Confirm that the command reports `Service installed successfully` or `Service deleted successfully`.
 
   - id: windows-tunneler-does-not-stop
     title: Ziti Desktop Edge timed out stopping the tunneler
@@ -184,7 +188,14 @@ signatures:
         check: its log has stopped.
       - cause: The tunneler is still starting or is closing many connections.
         check: run `Get-Service ziti`.
+      - id: ui-running
+        cause: The monitor could not kill the UI.
+        headline: Ziti Desktop Edge could not close its UI for an update
+        if: {text: [when closing the UI, 'when closing the "UI']}
     steps:
+      - repair: If the update does not finish, exit the Ziti Desktop Edge UI and run the update again.
+        run-on: the client
+        for: ui-running
       - check: Check the service's status.
         command: Get-Service ziti
         run-on: the client (PowerShell)
@@ -195,6 +206,9 @@ signatures:
       - repair: Start the service.
         command: Start-Service ziti
         run-on: the client (PowerShell as administrator)
+      - confirm: Confirm that the service is running.
+        command: Get-Service ziti
+        run-on: the client (PowerShell)
 
   - id: windows-update-not-loaded
     title: Ziti Desktop Edge could not download an update
@@ -217,7 +231,8 @@ signatures:
       - cause: The update server is unreachable or blocked by a proxy.
         check: run `Test-NetConnection get.openziti.io -Port 443`.
         if: {not-text: [DOWNLOAD URL not found], state: connect-fails}
-      - cause: Antivirus software or a proxy altered the download, or the published checksum is wrong.
+      - id: bad-hash
+        cause: The download is incomplete or was altered, or the published checksum is wrong.
         if: {text: [hash is not valid, hash invalid]}
       - id: download-url-not
         cause: The release that the update URL describes has no installer.
@@ -226,7 +241,7 @@ signatures:
       - check: Check that the update server is reachable.
         command: Test-NetConnection get.openziti.io -Port 443
         run-on: the client (PowerShell)
-        for: [not download-url-not, connect-fails]
+        for: [not download-url-not or bad-hash, connect-fails]
       - repair: If the update is urgent, install it manually.
         run-on: the client
 
@@ -268,6 +283,7 @@ signatures:
     steps:
       - repair: After the update, open Ziti Desktop Edge from the Start menu.
         run-on: the client
+      - confirm: Confirm that the UI shows the new version.
     samples:
       match:
         - '[2026-03-03T10:00:01.120Z]  WARN	ZitiDesktopEdge.Utility.UpgradeSentinel	cannot start sentinel service. source file doesn''t exist? ZitiUpgradeSentinel.exe'
@@ -292,6 +308,7 @@ signatures:
           If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
         run-on: the client
         risky: true
+      - confirm: Confirm that the UI shows the new version.
 
   - id: windows-monitor-away
     title: Ziti Desktop Edge monitor service is offline
@@ -321,7 +338,7 @@ signatures:
     texts:
       - 'JWT is invalid?' # desktop-edge-win/DesktopEdge/MainWindow.xaml.cs
       - {text: 'failed to enroll. %s', generic: true} # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs
-    meaning: The selected file is not a valid enrollment token, or the controller rejected it.
+    meaning: The selected file is not a valid enrollment token, or the tunneler could not enroll with it.
     causes:
       - id: jwt-invalid
         cause: The file is not a JWT, or uses an unsupported enrollment method such as `updb`.
@@ -332,7 +349,7 @@ signatures:
     steps:
       - repair: Get a one-time token (OTT) enrollment JWT for the identity, and select that file.
         for: jwt-invalid
-      - investigate: Find the controller's response in the tunneler's log.
+      - investigate: Find the reason in the tunneler's log.
         run-on: the client
       - repair: If the token has expired or was used, ask the network administrator for a new one.
 
@@ -347,7 +364,7 @@ signatures:
       - 'Bunk URL or DNS resolution failed:' # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
       - 'Could not connect to URL, status=' # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
       - connecting to the url provided failed # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
-    meaning: Enrollment by URL failed because the client could not connect to the controller.
+    meaning: Enrollment by URL failed because the client could not fetch the external JWT signers from that URL.
     causes:
       - id: tls-trust-issue
         cause: Windows does not trust the controller's certificate, which enrollment by URL requires.
@@ -389,6 +406,7 @@ signatures:
     steps:
       - repair: Set the automatic update options again in the UI, if you had changed them.
         run-on: the client
+      - confirm: Confirm that the UI shows the intended update settings.
 
   - id: windows-bypass-route-not-renewed
     title: Tunneler failed to create an exclusion route

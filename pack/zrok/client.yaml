@@ -95,7 +95,7 @@ signatures:
         if: {text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
       - {id: does-not-match, if: {text: [does not match any accepted patterns, 'version, received']}}
     steps:
-      - check: Check the client version and API endpoint.
+      - check: Check the client version and API endpoint (use `zrok` before 2.0).
         command: zrok2 version; zrok2 status
         run-on: the zrok host
         for: not connection-refused
@@ -142,6 +142,7 @@ signatures:
         command: zrok2 admin create account {.email} {.password}
         run-on: the zrok controller's host
         warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
+      - confirm: Confirm that the new account can log in to the zrok web console.
 
   - id: zrok-target-not-readable
     title: zrok share target is missing or invalid
@@ -291,7 +292,9 @@ signatures:
     meaning: The zrok controller is reachable, but refused the request. The command exited.
     causes:
       - id: instance-older
-        cause: The instance is older than this client and does not support an option, such as the backend mode.
+        cause: >-
+          The request has a value that the instance does not accept, such as an invalid unique name or a newer backend
+          mode.
         check: run `zrok2 version`.
         if: {text: ['[422]', 422 unprocessable]}
       - id: unauthorized
@@ -314,6 +317,8 @@ signatures:
       - cause: The share, name or environment in the request does not exist, or belongs to a different account.
         if: {text: [404 not found]}
     steps:
+      - repair: If you set `--unique-name`, use 4 to 32 lowercase letters and digits, with no profanity.
+        for: instance-older
       - check: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
         command: zrok2 version
         run-on: the zrok host
@@ -399,14 +404,22 @@ signatures:
       - unable to create share (%saccount '%s' is not granted access to namespace '%s'
     capture:
       name: {field: text, regex: "name '([^']+)'"}
+      namespace: {field: text, regex: 'in namespace ''([^'']+)'''}
     meaning: In zrok 2, an account must create a name, in a namespace that it has access to, before a share can use it.
+    causes:
+      - id: no-namespace
+        cause: The namespace does not exist, or this account has no grant for it.
+        if: {text: [error finding namespace, not granted access]}
     steps:
-      - check: List the account's names and namespaces, and compare them with the `-n <namespace>:<name>` option.
+      - check: List the account's names and namespaces, and compare them with the command's `-n` option.
         command: zrok2 list names; zrok2 list namespaces
         run-on: the zrok host
       - repair: If the name is not listed, create it. If another account owns it, choose a different name.
-        command: zrok2 create name -n {.namespace-token|the namespace} {name|the name}
+        command: zrok2 create name -n {namespace|the namespace} {name|the name}
         run-on: the zrok host
+        for: not no-namespace
+      - repair: Use a namespace from `zrok2 list namespaces`, or ask the instance's operator for a grant.
+        for: no-namespace
     samples:
       match:
         - '{"level":"error","msg":"unable to create share (name ''shop'' not found in namespace ''public''); retrying will not change the answer"}'
@@ -497,7 +510,7 @@ signatures:
     effect: start-failed
     texts:
       - 'unable to retrieve reserved share ([GET /detail/share/{shareToken}][404] getShareDetailNotFound' # zrok/cmd/zrok/shareReserved.go, until 1.1.11
-    meaning: The zrok controller has no share with the token that was given to `zrok share reserved`.
+    meaning: This account has no share with the token that was given to `zrok share reserved`.
     causes:
       - cause: The token is mistyped, or the share was released.
         check: run `zrok overview`.
@@ -558,6 +571,9 @@ signatures:
           Copy {script|the file} to that path from the openziti/zrok repository (zrok2-bootstrap.bash is in nfpm/),
           and start the containers.
         command: docker compose up -d
+        run-on: the container host
+      - confirm: Confirm that the containers are running.
+        command: docker compose ps
         run-on: the container host
     see-also: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
 

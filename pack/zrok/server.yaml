@@ -42,18 +42,25 @@ signatures:
       - error creating share name mapping # zrok/controller/share.go
     harmless:
       - {times: 3, in: 1h}
-    meaning: A database operation failed, so the client's request failed.
+    meaning: A lookup or write failed, so the request or task that needed it failed.
     causes:
       - cause: The requested record does not exist, such as a deleted share.
         confirmed-by: [no rows in result set]
       - cause: The database is down, locked or full.
       - {id: no-rows-in, if: {text: [no rows in result set]}}
+      - id: openziti-lookup
+        cause: The lookup was a request to the OpenZiti management API.
+        headline: zrok controller could not look up an OpenZiti entity
+        if: {text: ['error finding … for deletion:', 'error finding identity by ', 'error finding service by ']}
     steps:
       - repair: Ignore this unless the record should exist; the client asked for one that is not in the database.
         for: no-rows-in
       - check: Check that the database in the `store` section is available and has free disk space.
         run-on: the host of the zrok service
       - repair: If it is, troubleshoot the error at the end of the message.
+      - repair: Restore access to the OpenZiti controller in the `ziti` section, as the error indicates.
+        run-on: the host of the zrok service
+        for: openziti-lookup
 
   - id: zrok-frontend-not-started
     title: zrok controller cannot start its TLS listener
@@ -119,12 +126,14 @@ signatures:
     operation: load the configuration
     texts:
       - invalid configuration version '%s'; expected '%s' # zrok/endpoints/publicProxy/config.go
+    capture:
+      frontend: {field: text, regex: 'unable to load configuration ''([^'']+)'''}
     meaning: The frontend does not support the file's `v:` value and cannot start, so all public shares are unreachable.
     causes:
       - cause: zrok was upgraded. Version 4 of the file, used in zrok 1.1.0 and later, changes the OAuth settings.
     steps:
       - check: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
-        command: grep -n '^v:' {.frontend|the frontend configuration, such as /etc/zrok/frontend.yml}
+        command: grep -n '^v:' {frontend|the frontend configuration, such as /etc/zrok/frontend.yml}
         run-on: the zrok frontend's host
       - repair: >-
           Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
@@ -171,7 +180,9 @@ signatures:
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
       - repair: >-
-          In 2.x, add `--dynamic` for a `dynamicProxy` frontend, then create a namespace and map it to the frontend.
+          In 2.x, use `zrok2` without the domain, and add `--dynamic` for a `dynamicProxy` frontend. Then create a
+          namespace and map it to the frontend.
+      - confirm: Confirm that a new public share gets a URL.
 
   - id: zrok-cannot-use-openziti
     title: zrok controller's OpenZiti management API request failed
@@ -202,9 +213,9 @@ signatures:
         confirmed-by: [401, UNAUTHORIZED]
       - cause: The `api_endpoint` is wrong, or the OpenZiti controller is down.
         if: {state: connect-fails}
-      - cause: The OpenZiti network was rebuilt, and zrok refers to entities that no longer exist.
-        confirmed-by: [404, NOT_FOUND]
-      - {id: not-found, if: {text: [NOT_FOUND]}}
+      - cause: zrok refers to an entity that does not exist, as after the OpenZiti network is rebuilt.
+        confirmed-by: [404, NOT_FOUND, with id '…' not found]
+      - {id: not-found, if: {text: [NOT_FOUND, with id '…' not found]}}
     steps:
       - check: Look up the endpoint and username that zrok uses, without exposing the password.
         command: grep -nE 'api_endpoint|username' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
@@ -233,7 +244,8 @@ signatures:
       - cause: '`HOME` is not set, as can happen under a service manager or in a container.'
     steps:
       - repair: >-
-          Set `HOME` to the home directory of the user who ran `zrok admin bootstrap`, and start the process again.
+          Set `HOME` to the home directory of the user who ran `zrok admin bootstrap` or, for a private access, `zrok
+          enable`. Then start the process again.
         run-on: the zrok host
     see-also: A missing identity file is reported as `error loading config` instead.
 
@@ -263,15 +275,18 @@ signatures:
     program: zrok
     operation: handle a request
     texts:
-      - error sending verification email for '%s' # zrok/controller/invite.go
+      - {text: "error sending verification email for '%s'", values: [email]} # zrok/controller/invite.go
       - error sending reset password email for '%s' # zrok/controller/resetPasswordRequest.go
       - "'email' and 'registration' configuration missing; skipping registration email" # zrok/controller/invite.go
     capture: [error]
     meaning: An invitation or password reset message was not sent, so the user never received the link.
     causes:
-      - cause: The `email` section is missing or has the wrong server, port or credentials.
-        confirmed-by: [configuration missing]
+      - cause: The `email` or `registration` section is missing.
+        if: {text: [configuration missing]}
+      - cause: The `email` section has the wrong server, port or credentials.
+        if: {not-text: [configuration missing]}
       - cause: The mail server rejects the sender address.
+      - {id: password-reset, if: {text: [reset password email]}}
     steps:
       - repair: Correct the `email` and `registration` sections, then restart the zrok controller.
         run-on: the zrok controller's host
@@ -279,6 +294,8 @@ signatures:
         command: zrok admin create account {.email|the email address} {.password|a password}
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
+        for: not password-reset
+      - confirm: Request the email again, and confirm that it arrives.
 
   - id: zrok-login-refused
     title: 'zrok console login failed: password mismatch'
@@ -360,6 +377,7 @@ signatures:
     meaning: The command exited with an error.
     steps:
       - repair: Fix the logged error, then retry the command.
+      - confirm: Confirm that the command now succeeds.
 
   - id: zrok-frontend-does-not-see-names
     title: zrok frontend is not receiving the original Host header
@@ -388,6 +406,7 @@ signatures:
       - check: Test the frontend directly with the share's hostname.
         command: '@curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
         run-on: the zrok frontend's host
+      - confirm: Confirm that a share opens at its public URL.
 
   - id: zrok-backend-mode-not-possible
     title: Invalid zrok backend mode or target
@@ -407,8 +426,15 @@ signatures:
       - id: mode-tcp-tunnel
         cause: The `tcpTunnel`, `udpTunnel` and `socks` modes support only private shares.
         if: {text: ["mode 'tcpTunnel'; expected", "mode 'udpTunnel'; expected", "mode 'socks'; expected"]}
-      - cause: The mode is mistyped, or the target is missing, invalid or not needed.
+      - cause: The mode is mistyped, or the target is invalid.
+        if: {not-text: [when using --share-token]}
       - {id: when-using-share, if: {text: [when using --share-token]}}
+      - id: no-target
+        cause: This mode needs a target.
+        if: {text: [mode expects a]}
+      - id: extra-target
+        cause: This mode takes no target.
+        if: {text: [mode does not expect a]}
     steps:
       - repair: >-
           Repeat your command with `share private` instead of `share public`. Users open the share with `zrok2 access
@@ -417,9 +443,14 @@ signatures:
         for: mode-tcp-tunnel
       - repair: Remove `--backend-mode`; the existing share already has one.
         for: when-using-share
-      - check: List the backend modes that the command supports.
+      - repair: Repeat your command with the address or path to share as its last argument.
+        for: no-target
+      - repair: Repeat your command without the target.
+        for: extra-target
+      - check: List the backend modes that the command supports, using `private` for a private share.
         command: zrok2 share public --help
         run-on: the zrok host
+        for: not when-using-share
 
   - id: zrok-environment-not-removed
     title: zrok disable could not remove the environment from the server
@@ -442,6 +473,7 @@ signatures:
         run-on: in the console
         warning: deleting an environment removes all of its shares.
         risky: true
+      - confirm: Confirm that the web console no longer lists the environment.
 
   - id: zrok-environment-of-other-release
     title: zrok environment version mismatch
@@ -485,11 +517,16 @@ signatures:
       - {id: about-enrollment, if: {text: [agent not enrolled, agent already enrolled]}}
       - {id: agent-reported-version, if: {text: [agent reported version]}}
       - {id: address-already-in, if: {text: [address already in use]}}
+      - id: unknown-token
+        cause: The agent has no share or access with that token.
+        if: {text: [agent has no share, agent has no access]}
     steps:
       - repair: Ignore this message; `zrok2 agent unenroll` found no enrollment to remove.
         for: agent-not-enrolled
       - repair: Keep the existing enrollment, or run `zrok2 agent unenroll` before enrolling again.
         for: agent-already-enrolled
+      - repair: Repeat the command with a token from `zrok2 agent status` (`zrok` in 1.x).
+        for: unknown-token
       - check: Check whether the agent is running.
         command: zrok2 agent status
         run-on: the zrok host
