@@ -62,18 +62,18 @@ signatures:
         if: {text: [invalid service]}
     steps:
       - check: Check whether one of the router's policies for the service is missing.
-        command: ziti edge policy-advisor identities {.router} {service} -q
+        command: ziti edge policy-advisor identities {routerId} {service} -q
         for: no-service-policy or no-router-policy
       - repair: If the service is not allowed on this router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{.router}
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{routerId}
         for: not invalid-service
         risky: true
       - repair: If the router's identity is not allowed on this router, create an edge router policy.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles @{.router} --edge-router-roles @{.router}
+        command: ziti edge create edge-router-policy {.policy} --identity-roles @{routerId} --edge-router-roles @{routerId}
         for: not invalid-service
         risky: true
       - repair: If the router should host the service, recreate its Bind policy.
-        command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{.router}
+        command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{routerId}
         for: invalid-service
         risky: true
       - repair: Wait up to 3 minutes for the router to retry.
@@ -155,7 +155,7 @@ signatures:
       - repair: Take no action; the terminator has already been deleted.
         for: terminator-not-found
       - check: Identify the router and check whether its files were copied to or from another host.
-        command: ziti fabric list routers 'id="{.routerId|the router ID}"'
+        command: ziti fabric list routers 'id="{routerId,sourceRouter|the router ID}"'
         for: not terminator-not-found
 
   - id: terminator-removal-failing
@@ -187,15 +187,21 @@ signatures:
       - cause: The controller is overloaded, or the cluster has no leader.
         check: look for leader elections in the controller's log.
         confirmed-by: [too many, busy]
+      - {id: rate-limited, if: {text: [too many, busy]}}
     steps:
+      - check: Check the controller's load, and whether many hosting applications are restarting.
+        command: uptime
+        run-on: the controller's host
+        for: rate-limited
       - check: Check that the controller is running.
         command: '@status ziti-controller'
         run-on: the controller's host
-        for: stopped
+        for: [not rate-limited, stopped]
       - check: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
         run-on: any controller's host
       - repair: Start the controller or restore quorum.
+        for: not rate-limited
     see-also: >-
       Dials fail with `host for terminator address … not found`. The router retries after `remove terminator failed`
       or `unable to queue`. Otherwise, delete what remains with `ziti fabric validate terminators --fix-invalid`.
@@ -241,7 +247,7 @@ signatures:
     meaning: The router closed the terminator and, in 2.0.1 and later, its active circuits.
     causes:
       - cause: The Bind policy was changed or deleted.
-        check: run `ziti edge policy-advisor identities <host> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the hosting identity and the logged service.
       - cause: The identity no longer passes one of the policy's posture checks.
         confirmed-by: [on posture update, posture check]
         after: [write-posture-check, dial-check-changed]
@@ -362,7 +368,7 @@ signatures:
         command: "@log ziti-controller | grep 'operation failed' | tail"
         run-on: the controller's host
         for: no-response
-      - repair: Fix the problem shown in the `error` field; the router retries with backoff.
+      - repair: Fix the problem shown in the `error` field.
       - repair: If the router should still host the service, restart it. It stops retrying after 15 minutes of failures.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -395,6 +401,7 @@ signatures:
       it. Dials may still use the previous values.
     causes:
       - cause: The control channel is down or slow.
+        if: {not-text: [no listener found]}
         confirmed-by: [no controller available]
       - cause: The hosting application is disconnecting.
         check: the router logs `terminator removed from router set` nearby at info level.

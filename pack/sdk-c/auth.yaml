@@ -66,7 +66,7 @@ signatures:
       - {text: 'failed to login to ctrl[%s] %s[%s] %s', quote: login-failed} # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - {text: 'identity[%s] cannot authenticate with ctrl[%s]', quote: login-failed} # ziti-sdk-c/library/ziti.c, until 1.0.12
       - 'ziti_ctx controller connections failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-      - {text: 'ztx[%s] failed to connect to controller due to %s', quote: login-failed} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.17.17
+      - {text: 'ztx[%s] failed to connect to controller due to %s', quote: login-failed, values: [file]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.17.17
       - '%s: no api session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - '%s: no session or error received' # ziti-sdk-c/library/ziti.c, older releases
       - 'OIDC authorization failed: %s' # ziti-sdk-c/library/oidc.c
@@ -90,7 +90,9 @@ signatures:
         check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
         if: {text: [ziti controller is not available]}
       - cause: The controller rejected the API session or the credentials.
-        if: {text: [not authorized, failed to authenticate, UNAUTHORIZED, INVALID_AUTH]}
+        if: {text: [not authorized, UNAUTHORIZED, INVALID_AUTH]}
+      - cause: The controller rejected the API session or the credentials, or the authentication request failed.
+        if: {text: [failed to authenticate], not-text: [not authorized, UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
           The identity was deleted or disabled, its certificate is not the one on record, or its auth policy forbids
           this method.
@@ -118,11 +120,13 @@ signatures:
         for: no-auth-method
       - repair: Submit an MFA code or complete the browser login.
         for: partially-authenticated
-      - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i <file> -o t`.
+      - repair: Enable the identity in the desktop client or with the CLI.
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+        run-on: the client (with sudo on Linux)
         for: ziti-context-disabled
       - repair: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
         for: configuration-invalid
-      - check: Check that the controller is reachable; the client retries automatically.
+      - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         for: [not controller-answered, connect-fails]
@@ -383,8 +387,8 @@ signatures:
     program: edge-tunnel
     operation: authenticate with an identity provider
     texts:
-      - {text: 'ztx[%s/%s] ext auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
-      - 'ztx[%s] ext auth: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
+      - {text: 'ztx[%s/%s] ext auth event received', level: info, values: [file]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
+      - {text: 'ztx[%s] ext auth: %s', values: [file]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
     capture: [identity]
     harmless-note: >-
       This is harmless if `{quote:client-authorized}` follows immediately, meaning that a stored token was still valid.
@@ -411,10 +415,10 @@ signatures:
       - redirect_uri was not called in time # ziti-sdk-c/library/ext_oidc.c, from 1.1.1
       - controller did not respond within %sms; closing browser callback # ziti-sdk-c/library/ext_oidc.c, from 1.16.0
       - 'no code parameter found: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.1.0
-      - 'ztx[%s/%s] authorization flow cannot continue: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.3.5
+      - {text: 'ztx[%s/%s] authorization flow cannot continue: %s', values: [file]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.3.5
     capture: [identity, ctx, provider]
     retried: {limit: 10m, success: [client-logged-in-by-browser], once: true}
-    meaning: The browser login did not complete, so the identity has no services.
+    meaning: Authentication did not complete, so the identity has no services.
     causes:
       - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
         if: {text: [redirect_uri was not called in time]}
@@ -430,7 +434,22 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
         if: {not-text: [redirect_uri was not called, no code parameter, failed to get external authentication token]}
       - {id: redirect-uri-not, confirmed-by: [redirect_uri was not called in time]}
+      - id: method-unsupported
+        cause: The auth policy requires a secondary authentication method that this client does not support.
+        headline: Client does not support the required secondary authentication method
+        if: {text: [unsupported secondary auth method]}
+      - id: signer-not-found
+        cause: The auth policy requires a signer that is disabled, or that has no `externalAuthUrl` or `clientId`.
+        if: {text: [signer not found]}
+      - {id: no-token, if: {text: [no code parameter, failed to get external authentication token]}}
     steps:
+      - investigate: Find out in the identity provider's log why it issued no token.
+        for: no-token
+      - repair: Upgrade the client.
+        for: method-unsupported
+      - repair: Enable that signer, and set its `externalAuthUrl` and `clientId` if they are missing.
+        warning: this changes how every identity with that policy authenticates.
+        for: signer-not-found
       - repair: Restore the client's connection to the controller, then log in again.
         for: controller-did-not
       - repair: Log in again and complete the flow in the browser.
@@ -441,18 +460,22 @@ signatures:
       - investigate: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
+        for: not no-token
       - check: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
+        for: not no-token
       - check: Compare the identity's external ID with the token's user claim.
         command: ziti edge list identities 'name="{.identity}"' -j
+        for: not no-token
       - repair: >-
           Correct the identity's external ID or the provider's settings. Change the signer only if all its users fail.
         warning: >-
           a new issuer, audience or claims property locks out users who can log in now. Never use another
           application's audience; its tokens would be accepted too.
+        for: not no-token
 
   - id: client-signer-unusable
-    title: External JWT signer is misconfigured for OIDC login
+    title: Client cannot use an external JWT signer for OIDC login
     category: clients
     severity: error
     program: sdk-c
@@ -474,7 +497,12 @@ signatures:
       - ziti_jwt_signer.provider_url is missing # ziti-sdk-c/library/oidc.c
       - ziti_jwt_signer.provider_url[%s] is invalid # ziti-sdk-c/library/oidc.c
       - 'invalid OIDC config `%s` is missing' # ziti-sdk-c/library/external_auth.c
-    capture: [ctx, signer]
+    capture:
+      ctx: ctx
+      signer:
+        - signer
+        - {field: msg, regex: 'OIDC provider\[([^\]]+)\]'}
+        - {field: msg, regex: '^oidc\[([^\]]+)\] (?:OIDC provider|invalid OIDC config:|unexpected response|issuer)'}
     meaning: The client may be unable to log in with the identity provider that the controller advertises.
     causes:
       - cause: The OIDC discovery document could not be loaded from the signer's `externalAuthUrl`.
@@ -491,6 +519,7 @@ signatures:
         if: {text: [was not provided by IdP]}
       - cause: The discovery document has no `issuer`. The client attempts the login anyway.
         if: {text: [issuer is not provided]}
+      - {id: no-url, if: {text: [missing auth URL, '`externalAuthUrl` is missing', provider_url is missing]}}
     steps:
       - repair: Configure the identity provider to issue the token named in the message to this client ID.
         for: not-provided-by
@@ -502,8 +531,11 @@ signatures:
       - check: Check that this URL serves a discovery document to the client.
         command: '@curl https://{.provider}/.well-known/openid-configuration'
         run-on: the client
-      - repair: If `externalAuthUrl` is wrong, set it to the issuer URL. Add `--client-id` if the client ID is missing.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the issuer URL}
+        for: not no-url
+      - repair: >-
+          If `externalAuthUrl` is missing or wrong, set it to the issuer URL.
+          Add `--client-id` if the client ID is missing.
+        command: ziti edge update ext-jwt-signer {signer|the signer name} --external-auth-url {.url|the issuer URL}
         warning: >-
           this affects every user of the signer; a wrong value locks them out. In 2.x, the update clears the signer's
           tags.
@@ -539,16 +571,16 @@ signatures:
     program: sdk-c
     operation: authenticate
     texts:
-      - 'failed to configure OIDC[%s] (no more URLs to try): %s/%s' # ziti-sdk-c/library/oidc.c, from 1.9.14
+      - {text: 'failed to configure OIDC[%s] (no more URLs to try): %s/%s', values: [endpoint]} # ziti-sdk-c/library/oidc.c, from 1.9.14
       - oidc[internal] unexpected response code[%s] body=%s # ziti-sdk-c/library/oidc.c, from 1.9.14
       - 'oidc[internal] invalid OIDC config: %s and %s are required' # ziti-sdk-c/library/oidc.c
-      - 'failed to configure OIDC[%s] client: %s/%s' # ziti-sdk-c/library/ha_auth.c, older releases
-      - 'failed to configure OIDC[%s] client: %s' # ziti-sdk-c/library/oidc_auth.c, until 1.9.13
+      - {text: 'failed to configure OIDC[%s] client: %s/%s', values: [endpoint]} # ziti-sdk-c/library/ha_auth.c, older releases
+      - {text: 'failed to configure OIDC[%s] client: %s', values: [endpoint]} # ziti-sdk-c/library/oidc_auth.c, until 1.9.13
       - invalid provider URL[%s] # ziti-sdk-c/library/oidc.c
     capture: [url, code]
     harmless-note: One occurrence is expected while a controller restarts.
     retried: {limit: 10m, once: true}
-    meaning: The controller advertises OIDC, but discovery failed at the logged URL. The identity cannot authenticate.
+    meaning: The controller advertises OIDC, but discovery failed. The identity cannot authenticate.
     causes:
       - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
@@ -556,7 +588,7 @@ signatures:
         check: repeat the request with another of the controller's hostnames.
     steps:
       - check: Request the OIDC discovery document, which should return 200.
-        command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
+        command: '@curl -ski https://{.host}:{.port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the client
       - repair: >-
           If it does not, allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener

@@ -13,8 +13,8 @@ signatures:
     harmless-note: A burst is expected during re-authentication if `{quote:client-connected}` follows.
     retried: {success: [client-reached-controller], once: true}
     meaning: >-
-      The controller returned INVALID_AUTH, UNAUTHORIZED or REQUIRES_CERT_AUTH because it rejected the credentials or
-      the API session expired (error -14).
+      The controller rejected the credentials or the API session, or the client could not complete authentication
+      (error -14).
     causes:
       - cause: The API session expired, and the client is re-authenticating.
       - cause: >-
@@ -106,9 +106,11 @@ signatures:
     program: sdk-c
     texts:
       - the token provided was invalid # ziti-sdk-c/library/errors.c, from 0.22.0
-    meaning: The submitted TOTP code is wrong or has expired (error -27).
+    meaning: The submitted TOTP code was not accepted (error -27).
     causes:
-      - cause: The code was mistyped, or the clock of the authenticator device or the controller is wrong.
+      - cause: >-
+          The code was mistyped or has expired, or the clock of the authenticator device or the controller is wrong.
+      - cause: The request failed, as shown by a preceding `totp request failed`.
     steps:
       - repair: Wait for the next code and submit it.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
@@ -219,8 +221,8 @@ signatures:
     texts:
       - the authenticator could not be extended as the current client certificate does not match # ziti-sdk-c/library/errors.c, from 0.28.3
     meaning: >-
-      During enrollment, the supplied certificate could not be parsed. During renewal, the controller rejected the
-      request as unauthorized, for example because the certificate differs from the one on record
+      Either the supplied certificate could not be parsed, or the controller rejected a renewal request as
+      unauthorized, for example because the certificate differs from the one on record
       (ZITI_INVALID_AUTHENTICATOR_CERT, error -33).
     causes:
       - cause: The `--cert` file is not a certificate.
@@ -234,14 +236,14 @@ signatures:
         run-on: the client
 
   - id: sdk-code-invalid-cert-key-pair
-    title: Certificate and private key do not match
+    title: Private key is missing or does not match the certificate
     category: clients
     severity: error
     symptom: true
     program: sdk-c
     texts:
       - the active certificate and key could not be set, invalid pair, or could not parse # ziti-sdk-c/library/errors.c, from 0.28.3
-    meaning: The key is missing or does not belong to the certificate (ZITI_INVALID_CERT_KEY_PAIR, error -34).
+    meaning: The client cannot use the certificate without its key (ZITI_INVALID_CERT_KEY_PAIR, error -34).
     causes:
       - cause: A third-party CA enrollment omitted `--key` or used the wrong key.
       - cause: The application was configured with a mismatched pair.

@@ -37,7 +37,7 @@ signatures:
       - ziti edge router is not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Ziti Edge Router is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     retried: {success: [client-reached-router], once: true}
-    meaning: The identity has no usable edge router for this service (error -17).
+    meaning: The identity has no usable edge router for the service, or lost the one that it was using (error -17).
     causes:
       - cause: No online router is allowed by both an edge router policy and a service edge router policy.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
@@ -144,7 +144,7 @@ signatures:
     steps:
       - repair: Wait a few seconds for the client to reconnect.
         for: just-began
-      - check: If it does not reconnect, check that the router is online.
+      - check: If the client does not reconnect, check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
 
   - id: sdk-code-invalid-state
@@ -181,9 +181,10 @@ signatures:
     program: sdk-c
     texts:
       - {text: crypto failure, file: ziti-sdk-c/library/errors.c}
-    meaning: The client and the hosting application could not establish an encrypted connection (error -23).
+    meaning: >-
+      An encrypted connection could not be established, or its data could not be encrypted or decrypted (error -23).
     causes:
-      - cause: They use different encryption modes, or one of them sent no key.
+      - cause: The client and the hosting application use different encryption modes, or one of them sent no key.
     steps:
       - investigate: Read the preceding log line to tell a method mismatch from a missing key.
         command: '@log-last ziti-edge-tunnel 50'

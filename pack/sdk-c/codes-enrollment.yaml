@@ -172,9 +172,9 @@ signatures:
     program: sdk-c
     texts:
       - enrollment method requires certificate # ziti-sdk-c/library/errors.c
-    meaning: This token is for a third-party CA, and the client received no certificate to enroll with.
+    meaning: This token is for a third-party CA, and the client received no certificate or no key to enroll with.
     causes:
-      - cause: '`--cert` was omitted.'
+      - cause: '`--cert` or `--key` was omitted.'
       - cause: ziti-edge-tunnel 0.20.4 and earlier ignore `--cert <file>` and `--key <file>` without `=`.
     steps:
       - repair: >-

@@ -104,15 +104,15 @@ signatures:
     resolved-meaning: No identity was hosting the service, or none was bound under the requested instance ID.
     causes:
       - cause: The hosting tunneler or application is stopped, unauthenticated or not connected to a router.
-        check: run `ziti edge list terminators 'service.name="<service>"'`.
+        check: look for the logged service in `ziti edge list terminators`.
       - cause: The hosting identity has no Bind policy, or the service has no host config.
-        check: run `ziti edge policy-advisor services <service> -q`.
+        check: run `ziti edge policy-advisor services` with the logged service.
         after: [write-service-policy, dial-policy-changed]
       - id: for-instance-id
         cause: >-
           No terminator matches the intercept config's `dialOptions.identity`. An empty instance ID means that every
           host binds with a name but the client requested none.
-        check: run `ziti edge list terminators 'service.name="<service>"'`.
+        check: look for the logged service in `ziti edge list terminators`.
         if: {text: [for instanceId]}
     steps:
       - check: List the service's terminators and their identities.
@@ -306,7 +306,7 @@ signatures:
     meaning: The client's session for the service, or its request for a new one, was rejected.
     causes:
       - cause: The identity's policies or posture changed.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
       - cause: The API session expired, for example during sleep.
     steps:
       - repair: Retry the connection.
@@ -329,7 +329,7 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - {text: 'connect timeout: no suitable edge router for service[%s]', quote: no-suitable-router} # ziti-sdk-c/library/connect.c, from 0.35.3
+      - {text: 'connect timeout: no suitable edge router for service[%s]', quote: no-suitable-router, values: [service]} # ziti-sdk-c/library/connect.c, from 0.35.3
       - {text: 'connect timeout: no suitable edge router', quote: no-suitable-router} # ziti-sdk-c/library/connect.c, until 0.35.2
       - channel did not connect in time # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service]
@@ -341,7 +341,7 @@ signatures:
     causes:
       - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
       - cause: Every router allowed for the identity and the service is offline.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {state: router-offline}
       - cause: A router was just added or replaced, and the client's list is stale.
     steps:
@@ -406,7 +406,7 @@ signatures:
       The client sent the dial to an edge router but got no reply before its timeout, which is 10 seconds by default.
     causes:
       - cause: The hosting application or its backend server is slow.
-        check: identify it with `ziti edge list terminators 'service.name="<service>"'`.
+        check: look for the logged service in `ziti edge list terminators`.
       - cause: The controller is slow to create circuits.
       - cause: The router has lost its control channel; `could not find waiter for reply_to` follows 20 seconds later.
         check: the router logs `failed to dial fabric` with `timeout waiting for message reply`.
@@ -454,14 +454,14 @@ signatures:
     operation: dial a service
     texts:
       - not authorized to Dial # ziti-sdk-c/library/connect.c, from 0.30.5
-      - service[%s] is not available for ztx[%s] # ziti-sdk-c/library/connect.c, from 0.33.0
+      - {text: 'service[%s] is not available for ztx[%s]', values: [service, identity]} # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, identity]
     meaning: The identity has only Bind permission for the service, or cannot see it at all.
     causes:
       - cause: No Dial policy links the identity to the service.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
       - cause: The service was deleted or renamed.
-        check: run `ziti edge list services 'name="<service>"'`.
+        check: look for the logged service in `ziti edge list services`.
     steps:
       - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q
@@ -480,8 +480,8 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - {text: 'failed to get ''%s'' session for service[%s]: %s(%s)', quote: session-refused} # ziti-sdk-c/library/connect.c, from 0.30.1
-      - 'failed to load service[%s]: %s/%s' # ziti-sdk-c/library/connect.c, from 0.33.0
+      - {text: 'failed to get ''%s'' session for service[%s]: %s(%s)', quote: session-refused, values: [_, service]} # ziti-sdk-c/library/connect.c, from 0.30.1
+      - {text: 'failed to load service[%s]: %s/%s', values: [service]} # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, code]
     harmless-note: A single UNAUTHORIZED is expected during re-authentication.
     harmless:
@@ -492,7 +492,7 @@ signatures:
     causes:
       - id: no-edge-routers
         cause: The policies give the identity and the service no edge router in common.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: invalid-posture
         cause: The device fails one of the policy's posture checks.
@@ -503,7 +503,7 @@ signatures:
         if: {text: [UNAUTHORIZED]}
       - id: not-found
         cause: The service was deleted or removed from the Dial policy.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - id: controller-unavailable
         cause: The controller did not respond.
@@ -543,7 +543,7 @@ signatures:
     program: sdk-c
     operation: dial a service
     texts:
-      - no edge routers available for service[%s] session[%s] # ziti-sdk-c/library/connect.c
+      - {text: 'no edge routers available for service[%s] session[%s]', values: [service]} # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service, sessionId]
     meaning: The controller authorized the dial but returned no edge routers to carry it.
     causes:
@@ -551,7 +551,7 @@ signatures:
         check: run `ziti edge list edge-routers`.
         if: {state: router-offline}
       - cause: The edge router policy or service edge router policy no longer matches any router.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
     steps:
       - check: Check whether the identity and the service have a router in common.

@@ -40,7 +40,7 @@ signatures:
         check: run `ziti edge list edge-routers`.
         if: {state: connect-fails}
       - cause: The router's advertised address does not resolve or is unreachable from the client.
-        check: run `ziti edge list edge-routers 'name="<router>"' -j`.
+        check: look up that address in `ziti edge list edge-routers -j`.
         if: {state: connect-fails}
       - cause: The TLS handshake failed; the preceding `tlsuv` message gives the reason.
         if: {state: tls-fails}
@@ -48,7 +48,7 @@ signatures:
         if: {state: connect-fails}
     steps:
       - check: Check whether the router is online, and find its advertised address.
-        command: ziti edge list edge-routers 'name="{router}"' -j
+        command: ziti edge list edge-routers 'name="{router,er}"' -j
       - repair: If the router is offline, start it.
         run-on: '{router|the router''s host}'
         for: [connect-fails, stopped, not loopback]
@@ -95,7 +95,7 @@ signatures:
       - 'openssl read: %s' # tlsuv/src/openssl/engine.c
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, once: true}
-    meaning: An established connection to a controller or edge router closed.
+    meaning: A connection to a controller or edge router closed.
     steps:
       - repair: Wait a minute for the client to reconnect.
         for: just-began

@@ -44,11 +44,9 @@ signatures:
     texts:
       - {text: invalid provider, file: ziti_tunnel_ctrl.c} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - OIDC is already configured # ziti-sdk-c/library/ziti.c, until 1.2
-    meaning: >-
-      The controller offers no provider with that name, or the client has cached OIDC settings from an earlier
-      attempt.
+    meaning: The browser login did not start.
     causes:
-      - cause: The provider's settings changed after the first login attempt.
+      - cause: A provider was already selected, and this client version cannot select one again.
         check: '`OIDC is already configured` precedes `invalid provider`.'
         confirmed-by: [OIDC is already configured]
       - cause: The provider name is wrong, or its signer has no `externalAuthUrl` or `clientId`.
@@ -69,7 +67,9 @@ signatures:
       - failed to persist updated ziti config to # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - 'failed to open %s for writing: %s' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - failed to parse config file[%s] # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/config-utils.c
-    capture: [error]
+    capture:
+      error: error
+      path: [{field: msg, regex: 'ziti config to (.+)$'}, {field: msg, regex: 'failed to open (.+)\.tmp for writing'}]
     meaning: >-
       A renewed certificate or updated controller list is held only in memory. After a restart, the client reverts to
       the old file, whose certificate may no longer be valid.
@@ -80,18 +80,17 @@ signatures:
       - cause: The disk is full.
         check: run `df -h`.
       - id: failed-parse
-        cause: >-
-          The existing file is missing or corrupt, so the tunneler cannot update it. Restore it from its `.bak` copy.
+        cause: The existing file is missing, unreadable or corrupt, so the tunneler cannot update it.
         if: {text: [failed to parse]}
     steps:
       - repair: >-
-          Restore the identity file from its `.bak` copy or a backup, so that the tunneler can save the next update.
+          Make the identity file readable by the tunneler or, if it is missing or corrupt, restore its `.bak` copy.
         warning: >-
           do not restart the tunneler until it logs `updated config file`; a renewed certificate exists only in
           memory.
         for: failed-parse
       - check: Check the file's owner, permissions and free disk space.
-        command: ls -l {.path|the identity file}; df -h {.path|the identity file}
+        command: ls -l {path|the identity file}; df -h {path|the identity file}
         run-on: the client
       - repair: Make the file and its directory writable by the client, or free disk space.
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
@@ -122,8 +121,8 @@ signatures:
     texts:
       - 'key not found with following attributes: id[%s] label[%s]' # tlsuv/src/p11.c
       - cannot query private without id or label # tlsuv/src/p11.c
-      - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s/%s' # tlsuv/src/openssl/keys.c
-      - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s' # tlsuv/src/openssl/keys.c
+      - {text: 'failed to init pkcs#11 token driver[%s] slot[%s]: %s/%s', values: [driver]} # tlsuv/src/openssl/keys.c
+      - {text: 'failed to init pkcs#11 token driver[%s] slot[%s]: %s', values: [driver]} # tlsuv/src/openssl/keys.c
       - 'failed to init sign op: %s' # tlsuv/src/p11.c
       - 'failed to perform sign op: %s' # tlsuv/src/p11.c
       - 'failed to load EC parameters for key id[%s] label[%s]: %s/%s' # tlsuv/src/openssl/keys.c
@@ -141,7 +140,15 @@ signatures:
       - cause: The token is unplugged, or a different one is inserted.
       - cause: The `pkcs11://` key URI has the wrong driver, slot, PIN, ID or label.
       - cause: The key was deleted, or is neither an RSA nor an EC key.
+      - id: uri-invalid
+        cause: The key URI is malformed or incomplete.
+        if: {text: [invalid pkcs11 key URI, without id or label]}
     steps:
+      - repair: >-
+          Correct the `pkcs11://` URI in the identity file or the `--key` option. It needs an `id` or a `label` and, on
+          Windows, the form `pkcs11:///C:/...`.
+        warning: a wrong PIN in the URI can lock the token, because every start retries it.
+        for: uri-invalid
       - check: Check that the token is connected and contains the key.
         command: pkcs11-tool --module {.driver|the PKCS11 driver library} --login --list-objects
         run-on: the client
@@ -355,7 +362,7 @@ signatures:
         run-on: the client
 
   - id: client-application-socket-trouble
-    title: C SDK application could not connect to a service
+    title: C SDK application could not dial or bind a service
     category: clients
     severity: warning
     program: sdk-c
@@ -371,10 +378,10 @@ signatures:
     causes:
       - id: no-service
         cause: The service does not exist, or the identity is not allowed to dial it.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: ['no service[']}
       - id: ziti-handle
-        cause: The identity was never loaded or has been closed.
+        cause: The identity was never loaded, or has been closed or disabled.
         if: {text: ['ziti handle[', init/dial]}
       - id: not-connected-in
         cause: The SDK could not attach the application's local socket to the connection.
@@ -388,7 +395,7 @@ signatures:
           on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
         for: no-service
         risky: true
-      - repair: Make the application load its identity before it connects, and keep that identity open.
+      - repair: Make the application load its identity before it connects, and keep that identity open and enabled.
         for: ziti-handle
       - repair: Retry the connection, and report the error to the application's developers if it recurs.
         for: not-connected-in
@@ -425,11 +432,12 @@ signatures:
       - 'failed to open pcap interface ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'pcap: pcap_open_live failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
       - l2 tunneling is not supported on this operating system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    meaning: The tunneler cannot capture Ethernet frames on the requested interface.
+    meaning: The tunneler cannot capture Ethernet frames on the requested interface, so it does not start.
     causes:
       - cause: The interface does not exist.
         check: run `ip -br link`.
       - cause: The tunneler is not running as root and does not have CAP_NET_RAW.
+        if: {only-for: [linux]}
       - id: not-supported-on
         cause: Layer 2 tunneling is available only on Linux and Windows.
         if: {text: [not supported on this operating system]}
@@ -443,10 +451,12 @@ signatures:
       - repair: If the interface is not listed, correct its name with `--pcap-iface`.
         for: not not-supported-on
       - check: If the interface exists, check the tunneler's user and capabilities.
+        if: {only-for: [linux]}
         command: systemctl show ziti-edge-tunnel -p User -p AmbientCapabilities
         run-on: the client (Linux package)
         for: not not-supported-on
       - repair: If it has neither root nor CAP_NET_RAW, grant it that capability.
+        if: {only-for: [linux]}
         for: not not-supported-on
         risky: true
 

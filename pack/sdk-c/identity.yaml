@@ -25,6 +25,7 @@ signatures:
       path:
         - {field: msg, regex: 'identity\[([^\]]*[/\\][^\]]+)\] failed to load'}
         - {field: msg, regex: identifier=(.+)$}
+      file: {field: msg, regex: 'identity\[(/[^\]]+\.json)\] failed to load'}
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
     meaning: 'The identity was not loaded, so the tunneler is running without its services.'
     resolved-meaning: 'The identity was not loaded, so the tunneler ran without its services.'
@@ -40,11 +41,20 @@ signatures:
         cause: The private key does not match the certificate.
         if: {text: [set_own_cert]}
       - id: keychain
-        cause: The file was copied from another host or user, whose keychain holds the private key.
+        cause: The private key cannot be loaded from a keychain, for example because another host or user holds it.
         if: {text: [keychain]}
+      - id: ca-reference
+        cause: The `file://` URL in `id.ca` of the identity file is malformed.
+        if: {text: [invalid CA bundle reference]}
+      - {id: was-removed, if: {text: [file no longer exists]}}
     steps:
+      - repair: Correct `id.ca` in the identity file.
+        warning: back up the current file first; it may hold the only copy of the private key.
+        for: ca-reference
       - repair: Correct the path given to `--identity`, or enroll the identity to that path.
-        for: no-such-file
+        for: [no-such-file, not was-removed]
+      - repair: If you still need the identity, restore its file from a backup or enroll it again.
+        for: [no-such-file, was-removed]
       - repair: Restore the identity file from its `.bak` copy, or enroll the identity again.
         warning: back up the current file first; it may hold the only copy of the private key.
         for: set-own-cert
@@ -55,7 +65,7 @@ signatures:
         command: sudo ls -l /opt/openziti/etc/identities
         run-on: the client (Linux package)
       - repair: If the owner or permissions are wrong, correct them.
-        command: sudo chown ziti:ziti {.file|the full path of the identity file} && sudo chmod 0660 {.file|the full path of the identity file}
+        command: sudo chown ziti:ziti {file|the full path of the identity file} && sudo chmod 0660 {file|the full path of the identity file}
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
         risky: true
@@ -65,7 +75,7 @@ signatures:
         warning: restarting drops the connections of every identity on this tunneler.
         for: [not no-such-file, any]
       - repair: If the file is corrupt, restore its `.bak` copy.
-        command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
+        command: 'sudo test -s {file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -pn {file|the full path of the identity file} {file|the full path of the identity file}.damaged && sudo cp -p {file|the full path of the identity file}.bak {file|the full path of the identity file}; @start ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
@@ -103,12 +113,14 @@ signatures:
       is locked out if the certificate expires first.
     causes:
       - cause: The controller rejected the request or did not respond. The client retries when it next authenticates.
+        if: {not-text: [failed to parse new certificate]}
       - id: not-handling-ziti
         cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.
         if: {text: [not handling ZitiConfigEvent]}
       - id: did-not-match
         cause: The controller has already switched to the new certificate, which the client could not load.
         if: {text: [did not match key]}
+      - {id: not-parsed, if: {text: [failed to parse new certificate]}}
     steps:
       - repair: >-
           Issue a new token and enroll under a new file name; the controller no longer accepts the old certificate.
@@ -117,7 +129,7 @@ signatures:
       - repair: Update the application to handle `ZitiConfigEvent` and save the configuration that it receives.
         for: not-handling-ziti
       - repair: Fix the error at the end of the message. The controller logs only unexpected errors, not rejections.
-        for: not not-handling-ziti
+        for: not not-handling-ziti or not-parsed
       - check: >-
           Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
           policy does.
@@ -179,7 +191,7 @@ signatures:
     program: edge-tunnel
     operation: renew a certificate
     texts:
-      - 'failed to update config file[%s]: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/config-utils.c, from 1.3.0
+      - {text: 'failed to update config file[%s]: %s(%s)', values: [file]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/config-utils.c, from 1.3.0
     capture: [identity, file]
     meaning: >-
       If the certificate was just renewed, the only valid copy is in memory, and a restart will lock the identity out.
@@ -189,6 +201,7 @@ signatures:
       - cause: The container's volume is read-only.
       - cause: The disk is full.
         check: run `df -h`.
+      - {id: not-parsed, if: {text: [failed to parse existing config]}}
     steps:
       - check: Check permissions and free disk space. Do not restart the tunneler yet.
         command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
@@ -197,6 +210,9 @@ signatures:
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
         risky: true
+      - repair: If the identity file is missing or corrupt, restore its `.bak` copy.
+        warning: back up the current file first; it may hold the only copy of the private key.
+        for: not-parsed
       - check: Find the identity's ID.
         command: ziti edge list identities 'name="{.identity}"'
       - check: Find the ID of the identity's authenticator.
@@ -210,7 +226,7 @@ signatures:
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
       - check: Before any restart, confirm that the identity file has a new modification time.
-        command: sudo ls -l /opt/openziti/etc/identities
+        command: sudo ls -l {.file|the full path of the identity file}
         run-on: the client (Linux package)
       - repair: If a restart has already locked the identity out, issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -250,7 +266,7 @@ signatures:
         if: {text: [failed to set session cert, failed to parse supplied]}
       - {id: local-failure, if: {text: [failed to generate, failed to set, failed to parse, not requesting]}}
     steps:
-      - repair: If the message shows that the controller did not respond, restore the client's connection to it.
+      - repair: If the controller does not respond, restore the client's connection to it.
         for: not local-failure
       - repair: Turn the identity off and on to request a new certificate.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
@@ -267,8 +283,8 @@ signatures:
     texts:
       - 'WARN: identity file ''%s'' is not writable so it cannot be renewed' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in, from 1.6.0
       - 'WARN: identity directory ''%s'' is not writable so identities cannot be added via IPC' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
-      - 'WARN: %s is not a mounted volume; identity renewals and updates will NOT be preserved across container restarts' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
-      - 'WARN: %s is not writable; identity renewals and updates will NOT be preserved across container restarts' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
+      - {text: 'WARN: %s is not a mounted volume; identity renewals and updates will NOT be preserved across container restarts', values: [dir]} # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
+      - {text: 'WARN: %s is not writable; identity renewals and updates will NOT be preserved across container restarts', values: [dir]} # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
     capture: [file]
     harmless-note: This is harmless in a short-lived container.
     meaning: >-
@@ -277,25 +293,32 @@ signatures:
     causes:
       - cause: The service account lacks write permission on the file or its directory.
         check: run `sudo ls -la /opt/openziti/etc/identities`.
+        if: {not-text: [not a mounted volume]}
       - cause: The container has no volume or a read-only one.
         check: run `docker inspect <container>`.
+        if: {not-text: [cannot be renewed, added via IPC]}
+      - {id: container, if: {text: [across container restarts]}}
     steps:
       - check: Check who owns the identity directory and files.
         command: sudo ls -la /opt/openziti/etc/identities
         run-on: the client (Linux package)
+        for: not container
       - repair: If the tunneler's user cannot write them, restore its ownership of the directory and files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
+        for: not container
         risky: true
-      - repair: If the tunneler runs in a container, copy the identity out of it first.
-        command: docker cp {.container}:/ziti-edge-tunnel .
+      - repair: Copy the identity out of the container.
+        command: docker cp {.container}:{.dir|the identity directory, by default /ziti-edge-tunnel} .
         run-on: the container host
+        for: container
         warning: do not remove or replace the container until this is done; it may hold the only copy of the identity.
       - repair: >-
           Put the copy in a writable volume, stop the old container, and start a new one with that volume and your
           existing options.
-        command: docker run -v {.volume}:/ziti-edge-tunnel {.image}
+        command: docker run -v {.volume}:{.dir|the identity directory, by default /ziti-edge-tunnel} {.image}
         run-on: the container host
+        for: container
         warning: replacing the container drops its connections.
     see-also: The problem is urgent once the tunneler logs `failed to update config file`.
 
@@ -373,13 +396,19 @@ signatures:
     causes:
       - cause: The keychain, TPM or PKCS#11 token is locked or unavailable, or does not support the key type.
         if: {not-text: [enroll_key_cb, already exists, not supported by TLS driver]}
-      - cause: The application's `enroll_key_cb` callback returned no usable key.
+      - id: callback
+        cause: The application's `enroll_key_cb` callback returned no usable key.
         if: {text: [enroll_key_cb]}
       - cause: A key with that name already exists.
         if: {text: [already exists]}
-      - cause: This build's TLS library cannot generate PKCS#11 keys.
+      - id: unsupported
+        cause: This build's TLS library cannot generate PKCS#11 keys.
         if: {text: [not supported by TLS driver]}
     steps:
+      - repair: Fix the application's `enroll_key_cb` so that it returns a private key, and enroll again.
+        for: callback
+      - repair: Generate the key on the token with `pkcs11-tool`, and enroll again.
+        for: unsupported
       - repair: Unlock the keychain or token for the user that runs the client, and enroll again.
         run-on: the client
       - repair: If that fails, enroll without the keychain or token.

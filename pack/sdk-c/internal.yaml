@@ -186,7 +186,7 @@ signatures:
     texts:
       - 'connect failed: %s(%s)' # tlsuv/src/tcp_src.c
       - 'failed to connect: %s(%s)' # tlsuv/src/http.c
-      - 'http[%s](%s): connection failed: %s' # tlsuv/src/http.c
+      - {text: 'http[%s](%s): connection failed: %s', values: [endpoint]} # tlsuv/src/http.c
       - 'failed connect: %s/%s' # tlsuv/src/tlsuv.c
       - 'connection error before active request could complete %s (%s)' # tlsuv/src/http.c
       - 'error[%s/%s] before active request[%s %s] could complete' # tlsuv/src/http.c
@@ -221,8 +221,8 @@ signatures:
       - 'no certificate matching the private key was found' # tlsuv/src/openssl/engine.c
       - 'failed to find leaf certificate matching private key' # tlsuv/src/openssl/engine.c
       - 'cert/key mismatch' # tlsuv/src/win32crypto/engine.c
-      - 'failed to load certs from [%s]' # tlsuv/src/openssl/engine.c
-      - 'cert bundle[%s] is not a regular file' # tlsuv/src/openssl/engine.c
+      - {text: 'failed to load certs from [%s]', values: [file]} # tlsuv/src/openssl/engine.c
+      - {text: 'cert bundle[%s] is not a regular file', values: [file]} # tlsuv/src/openssl/engine.c
       - 'failed to parse private key info: %s' # tlsuv/src/win32crypto/keys.c
       - 'controller URL should be provided' # ziti-sdk-c/library/ziti.c
       - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
@@ -263,13 +263,21 @@ signatures:
       - 'failed to bind [%s/%s]' # ziti-sdk-c/library/connect.c, until 0.30
     capture: [ctx, connId]
     retried: {}
-    meaning: The edge router or the hosting application rejected the request with the error after `reason=`.
+    meaning: The edge router or the hosting application did not accept the request.
     causes:
       - cause: The hosting application could not reach the backend server.
         check: read its log at the same time.
       - cause: The service has no terminators, or this identity has no access to it.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+      - id: router-lost
+        cause: The edge router connection closed before the router answered.
+        headline: 'Bind failed: the edge router connection closed'
+        if: {text: ['failed to bind [']}
     steps:
+      - repair: Start the edge router, or restore the hosting application's connection to it.
+        for: router-lost
+      - confirm: Confirm that the service has a terminator again.
+        for: router-lost
       - investigate: Compare the error after `reason=` with the hosting application's log at the same time.
         run-on: the hosting tunneler's host
       - repair: >-
@@ -294,6 +302,7 @@ signatures:
         command: ps aux --sort=-rss | head
         run-on: the client
       - prevent: If the client's memory use grows steadily, upgrade it.
+      - confirm: Confirm that the client logs no more allocation failures.
 
   - id: tun-device-poll-failed
     title: The tunneler stopped reading from its TUN device
@@ -311,3 +320,4 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the device
         warning: all connections through this tunneler are dropped, including those to services that it hosts.
+      - confirm: Confirm that an intercepted service is reachable from the device.

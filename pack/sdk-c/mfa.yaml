@@ -22,7 +22,8 @@ signatures:
     meaning: The client could not enroll the identity in MFA.
     causes:
       - id: unauthorized
-        cause: The client is too old to enroll in MFA during authentication, and its auth policy already requires MFA.
+        cause: >-
+          The client had no valid API session. Older clients cannot get one if the auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
         if: {text: [UNAUTHORIZED]}
       - cause: The client had no API session, or the controller rejected the request or did not respond.
@@ -144,20 +145,32 @@ signatures:
       - {id: provided-exiting, if: {text: ['provided, exiting']}}
       - {id: verify, if: {text: [verify, remove MFA call, recovery codes, 'provided, exiting']}}
       - {id: verify-2, if: {text: [verify, remove MFA call, recovery codes]}}
+      - id: request-failed
+        cause: The request to the controller failed, so the code may be correct.
+        if:
+          text: [totp request failed, CONTROLLER_UNAVAILABLE, connection refused, connection timed out,
+            unknown node or service]
+      - id: no-code
+        cause: No code was entered, so the proxy exited.
+        if: {text: [no mfa token provided]}
     steps:
+      - repair: Restore the controller or the client's connection to it, then try again with a current code.
+        for: request-failed
       - repair: Wait until the client prompts for a code, then submit one.
         for: not-required-or
       - repair: Restart `ziti-prox-c` and enter a current code.
-        for: provided-exiting
+        for: no-code or provided-exiting
       - repair: Try the next code, then a recovery code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
-        for: not verify
+        for: not verify or request-failed
       - repair: Repeat the request with the next code.
-        for: verify-2
+        for: [verify-2, not request-failed]
       - repair: If codes keep failing, correct the authenticator device's clock.
+        for: not request-failed
       - repair: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
         warning: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.
+        for: not request-failed
     samples:
       match:
         - '(77)[       20.250]    WARN ziti-sdk:oidc.c:536 on_totp() oidc[internal] totp failed: Bad Request'

@@ -27,7 +27,9 @@ signatures:
     causes:
       - cause: The controller is unreachable, or its certificate is not trusted.
         check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
-      - cause: The identity was deleted, disabled or re-enrolled elsewhere, or its certificate has expired.
+      - cause: >-
+          The identity was deleted, disabled or re-enrolled elsewhere, its certificate has expired, or its credentials
+          are wrong or not allowed by its auth policy.
         check: >-
           run `ziti edge list identities 'name="<identity>"' -j`, and `openssl x509 -noout -enddate` on the identity's
           certificate.
@@ -211,14 +213,15 @@ signatures:
       - {id: oidc-error, if: {text: [oidc.Error]}}
     steps:
       - repair: Restart the tunneler, which has stopped polling for services.
+        warning: restarting drops the tunneler's connections.
         for: session-lost
       - repair: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
         for: oidc-error
       - repair: If the retries persist, start the controller or restore the network path to it.
-        for: not oidc-error
+        for: not oidc-error or session-lost
       - repair: If the controller responds and the errors persist, restart the application.
         warning: restarting drops the application's connections.
-        for: not oidc-error
+        for: not oidc-error or session-lost
 
   - id: go-router-has-old-login
     title: Client could not update its API session token on an edge router
@@ -235,7 +238,7 @@ signatures:
     harmless-note: One occurrence is expected when a router has just stopped.
     retried: {}
     meaning: >-
-      The routers named in `error` rejected the refreshed token or did not acknowledge it within 10 seconds. A router
+      The routers named in the line rejected the refreshed token or did not acknowledge it within 10 seconds. A router
       closes the client's connections when it rejects the token or the old one expires, and the client then reconnects.
     causes:
       - cause: The router is overloaded, or the connection to it is dead.
@@ -269,8 +272,8 @@ signatures:
     harmless-note: This is expected after sleep or a network change.
     retried: {noise: 3}
     meaning: >-
-      The client's probe of a router got no response in time. If `closing channel` follows, all connections through that
-      router were dropped and must be redialed.
+      The client's probe of a router got no response in time. If it logs `closing channel`, all connections through
+      that router were dropped and must be redialed.
     causes:
       - cause: A network change, NAT timeout or VPN interrupted the connection.
         check: other applications on this host also lost connections.
@@ -315,7 +318,7 @@ signatures:
     program: sdk
     operation: dial a service
     texts:
-      - failure creating %s session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
+      - {text: 'failure creating %s session to service %s', values: [_, service]} # sdk-golang/ziti/ziti.go, from 0.20.7
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [errorType, error]
     harmless-note: One occurrence is harmless if no failed dial follows.
@@ -325,12 +328,12 @@ signatures:
     meaning: The request for a service session failed. The dial or bind fails unless a retry succeeds.
     causes:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         confirmed-by: [404, NOT_FOUND]
       - cause: The API session expired, and the client is re-authenticating.
         if: {text: [401, UNAUTHORIZED]}
-      - cause: The identity and the service have no online edge router in common.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+      - cause: The policies give the identity and the service no edge router in common.
+        check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - cause: The device fails a posture check.
         check: run `ziti edge list posture-checks`.
@@ -344,7 +347,7 @@ signatures:
         for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If the advisor shows no Dial or Bind permission and the identity should have it, add the missing policy.
-          Otherwise, start an allowed router or satisfy the posture check.
+          Otherwise, give the identity and the service a router in common, or satisfy the posture check.
         risky: true
 
   - id: no-edge-router-for-identity
