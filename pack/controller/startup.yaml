@@ -19,11 +19,12 @@ signatures:
       - The controller is new and waiting to join, so the message should stop within minutes.
       - The join failed, for a reason logged by the member that was asked to add this controller.
       - The controller was already a member and has lost its data directory.
-    remedy: >-
-      To join a cluster, run `ziti agent cluster add tls:<this node's advertise address>` on an existing member. To
-      bootstrap a new one, run `ziti agent cluster init <user> <password> <name>` on one node only (`ziti agent
-      controller init <user> <password> <name>` before 1.4). Never initialize a controller that should join an
-      existing cluster or has lost its data.
+    steps:
+      - repair: >-
+          To join a cluster, run `ziti agent cluster add {address|tls:<this node's advertise address>}` on an existing
+          member. To bootstrap a new one, run `ziti agent cluster init <user> <password> <name>` on one node only
+          (`ziti agent controller init <user> <password> <name>` before 1.4). Never initialize a controller that
+          should join an existing cluster or has lost its data.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/initialization"]
     samples:
       match:
@@ -159,7 +160,7 @@ signatures:
       error and exit status 2; 2.x exits with status 1.
     causes:
       - cause: The config file path is wrong.
-        if: {text: [no such file or directory], not-text: [identity]}
+        if: {text: [no such file or directory], not-text: [identity, controller database]}
       - cause: The YAML is invalid near the reported line, often because of tabs or indentation.
         confirmed-by: ['yaml: line']
       - cause: The certificate or key files cannot be loaded.

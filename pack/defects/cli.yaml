@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: defect-go-m1cpu-25
-    title: ziti CLI crashes with SIGSEGV on Apple M5 Macs
+    title: ziti or zrok CLI crashes with SIGSEGV on Apple M5 Macs
     category: defects
     severity: critical
     program: cli
@@ -11,10 +11,12 @@ signatures:
       - go-m1cpu._Cfunc_initialize
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
-    bug: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0], conclusive: false}
-    meaning: Every `ziti` command crashes at startup, before doing any work.
+    bug: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0]}
+    meaning: Every command crashes at startup, before doing any work. The stack trace is the same in both programs.
     steps:
-      - prevent: Upgrade the `ziti` CLI on the affected Mac to 1.5.13, 1.6.15, 2.0.0 or a later patch release.
+      - repair: >-
+          Upgrade the `ziti` CLI on the affected Mac to 1.5.13, 1.6.15, 2.0.0 or a later patch release. For `zrok`,
+          upgrade to 2.0.3 or later.
 
   - id: defect-ziti-4185
     title: ziti login fails with 404 when OIDC is on a separate listener
@@ -88,9 +90,12 @@ signatures:
       - ziti/enroll.enrollUpdb
     panic: 'interface conversion: interface {} is nil, not string'
     bug: {issue: openziti/ziti#3008, fixed: [1.6.2], since: '1.5.1'}
-    meaning: Username and password (UPDB) enrollment with a newer CLI triggers the panic.
+    meaning: >-
+      Username and password (UPDB) enrollment with a newer CLI triggers the panic after the controller has set the
+      password, so the JWT cannot be used again.
     steps:
-      - repair: Enroll with a `ziti` CLI that matches the controller's version.
+      - repair: Use a `ziti` CLI that matches the controller's version for further enrollments.
+      - confirm: Confirm that the identity can log in with its username and the new password.
 
   - id: defect-ziti-1304
     title: ziti edge list enrollments panics

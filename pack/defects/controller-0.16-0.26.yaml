@@ -210,7 +210,7 @@ signatures:
     meaning: A router on the attempted path was deleted while the session was being created.
 
   - id: defect-edge-837
-    title: Authentication returns HTTP 500 when the new API session is missing
+    title: Authentication fails when the new API session is missing
     category: defects
     severity: error
     program: controller
@@ -224,7 +224,7 @@ signatures:
       - repair: Re-authenticate.
 
   - id: defect-edge-828
-    title: Listing sessions returns HTTP 500 after a service policy is deleted
+    title: Listing sessions fails after a service policy is deleted
     category: defects
     severity: error
     program: controller
@@ -269,7 +269,7 @@ signatures:
       - prevent: Remove references to missing services from the tunneler's config.
 
   - id: defect-edge-770
-    title: Wake or unlock posture response returns HTTP 500 without MFA
+    title: Wake or unlock posture response fails without MFA
     category: defects
     severity: error
     program: controller
@@ -401,7 +401,7 @@ signatures:
       - investigate: Identify the peer from the connections logged before the panic.
 
   - id: defect-edge-544
-    title: Listing edge routers returns HTTP 500 while one is connecting
+    title: Listing edge routers fails while one is connecting
     category: defects
     severity: error
     program: controller

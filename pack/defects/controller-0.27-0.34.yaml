@@ -30,7 +30,9 @@ signatures:
       Any content after the last PEM block, even a blank line, causes an infinite loop, usually at startup. The loop
       is visible in a goroutine dump.
     steps:
-      - repair: Remove everything after the last `-----END` line in each configured CA file, including blank lines.
+      - repair: >-
+          Remove everything after the last `-----END` line in each configured CA file, including blank lines. Then
+          restart the controller.
 
   - id: defect-fabric-738
     title: Route timeout is misreported as connection refused
@@ -63,7 +65,7 @@ signatures:
     bug: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
     meaning: The panic recurs at every startup of a new controller that has `bootstrapMembers`.
     steps:
-      - prevent: Upgrade the controller to 0.34.3 or later.
+      - repair: Upgrade the controller to 0.34.3 or later, and start it.
 
   - id: defect-ziti-1914
     title: 'Controller panics when a peer joins: assignment to entry in nil map'
@@ -276,7 +278,7 @@ signatures:
     bug: {issue: openziti/edge#1310, fixed: [0.27.6]}
     meaning: A certificate-based signer without `kid` triggers the panic when it is created, and again at every startup.
     steps:
-      - prevent: Upgrade the controller to 0.27.6 or later, then set `kid` on the signer.
+      - repair: Upgrade the controller to 0.27.6 or later and start it, then set `kid` on the signer.
 
   - id: defect-edge-1303
     title: Controller deadlocks while flushing heartbeats

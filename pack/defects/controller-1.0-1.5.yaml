@@ -43,6 +43,9 @@ signatures:
       - repair: Restart the controller. If the error persists, check the signer's JWKS endpoint or `kid`.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+      - prevent: >-
+          Upgrade the controller to 1.1.14 or later. Versions 1.1.12 and 1.1.13 have this fix, but fail on a JWKS that
+          contains `x5c`.
 
   - id: defect-ziti-2891
     title: Cluster restore panics on a controller that already has a database
@@ -73,7 +76,10 @@ signatures:
     bug: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', conclusive: false}
     meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
-      - prevent: Upgrade the controller to 1.3.1 or later.
+      - repair: Upgrade the controller to 1.3.1 or later, and start it.
+      - repair: >-
+          If the cluster then starts without the data, import the database as `zlog rules show raft-bootstrap-panic`
+          describes.
 
   - id: defect-ziti-2683
     title: New cluster fails to store its Raft configuration
@@ -114,7 +120,9 @@ signatures:
       An override still references the config after its identity or service was deleted. The error is legitimate if
       both still exist.
     steps:
-      - repair: If both exist, remove the override. Otherwise, upgrade to 1.2.0 or later to delete the config.
+      - repair: >-
+          If the identity and the service whose IDs are in the error both exist, remove the override. Otherwise,
+          upgrade to 1.2.0 or later to delete the config.
 
   - id: defect-ziti-2460
     title: OIDC token refresh panics on an expired or invalid token
@@ -141,7 +149,9 @@ signatures:
     bug: {issue: openziti/ziti#2429, fixed: [1.1.13], since: '1.1.12'}
     meaning: Startup fails when a listener serves only other APIs, such as the management API.
     steps:
-      - repair: Add `edge-client` to that listener, if exposing the client API there is acceptable.
+      - repair: >-
+          Add `edge-client` to that listener, if exposing the client API there is acceptable, and start the
+          controller.
 
   - id: defect-ziti-2343
     title: Raft leadership transfer fails intermittently
@@ -185,7 +195,7 @@ signatures:
       - prevent: Avoid `ziti agent cluster` commands on standalone controllers.
 
   - id: defect-ziti-1983
-    title: Deleting a nonexistent entity through a follower returns HTTP 500
+    title: Follower returns HTTP 500 for a write that the leader rejected
     category: defects
     severity: error
     program: controller
@@ -194,9 +204,11 @@ signatures:
       - controller/response.EdgeResponseMapper.MapApiError
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#1983, fixed: [1.1.2]}
-    meaning: The API handler panics instead of reporting that the entity was not found.
+    meaning: >-
+      The API handler panics instead of reporting the leader's error, for example that the entity to delete was not
+      found.
     steps:
-      - repair: Ignore the error, since there was nothing to delete, or upgrade to 1.1.2 or later.
+      - repair: Send the request to the leader to see the real error.
 
   - id: defect-ziti-1973
     title: Wrong db path leaves a migrated cluster empty

@@ -44,7 +44,9 @@ signatures:
       Late cleanup of the old control channel removed the new connection and its links, so the controller routes
       nothing through a healthy router. One or two of these messages after a reconnect are normal.
     steps:
-      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+      - repair: >-
+          Restart the router whose ID is {routerId|in `routerId`}. On 2.0.x, check release notes after 2.0.3 for
+          openziti/ziti#4264.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-4196-2
@@ -121,6 +123,9 @@ signatures:
           any newer version, and a cluster is read-only while its versions differ.
       - repair: Start the controller.
         command: '@start ziti-controller'
+        run-on: the controller's host
+      - confirm: Confirm that the controller stays up.
+        command: systemctl status ziti-controller
         run-on: the controller's host
 
   - id: defect-ziti-3759
@@ -300,13 +305,13 @@ signatures:
       - 'error creating listener for server: %s at %s, %v'
     bug: {issue: openziti/ziti#3992, fixed: [2.1.0], since: '2.0.0'}
     meaning: >-
-      The address is in use, or an overlay bind point failed to authenticate because its redirect URI is not in
-      `redirectURIs`.
+      The listener failed for the reason in `error creating listener for server`. For example, its address is in use,
+      or an overlay bind point failed to authenticate because its redirect URI is not in `redirectURIs`.
     steps:
       - repair: >-
-          Fix the error logged just before the panic by freeing the port or appending the callback URI to
-          `redirectURIs`. Keep the other entries. If the list is new, also include the defaults, because it replaces
-          them; see `zlog rules show oidc-request-refused`.
+          Fix the error logged just before the panic, and start the controller. If a redirect URI was rejected, append
+          it to `redirectURIs` and keep the other entries. If the list is new, also include the defaults, because it
+          replaces them; see `zlog rules show oidc-request-refused`.
 
   - id: defect-ziti-4145
     title: 'Pre-upgrade sessions are rejected: token is malformed'
@@ -354,7 +359,10 @@ signatures:
     bug: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
     meaning: In 2.0 pre-releases, bootstrapping a cluster from the database in `db:` triggers the panic.
     steps:
-      - prevent: Upgrade the controller to 2.0.0 or later.
+      - repair: Upgrade the controller to 2.0.0 or later, and start it.
+      - repair: >-
+          If the cluster then starts without the data, import the database as `zlog rules show raft-bootstrap-panic`
+          describes.
 
   - id: defect-ziti-3575
     title: Controller panics on a JWT with no kid header
@@ -365,7 +373,9 @@ signatures:
       - controller/env.(*AppEnv).JwtSignerKeyFunc
     panic: 'interface conversion: interface {} is nil, not string'
     bug: {issue: openziti/ziti#3575, fixed: [2.0.0]}
-    meaning: The request that carried the token failed, and the controller kept running.
+    meaning: >-
+      An API request with such a token fails, and the controller keeps running. If a router forwards the token, the
+      controller exits.
     steps:
       - investigate: Identify the client that sends the token.
 

@@ -205,8 +205,8 @@ signatures:
       - could not find a way to configure system resolver. Ziti DNS functionality will be impaired
     bug: {issue: openziti/ziti-tunnel-sdk-c#519, fixed: [0.20.4], conclusive: false}
     meaning: >-
-      The tunneler does not detect the host's systemd-resolved, so service names do not resolve. The error is
-      legitimate on systems with no supported resolver.
+      The tunneler does not detect the host's systemd-resolved and falls back to editing /etc/resolv.conf, so service
+      names may not resolve. The error is legitimate on systems with no supported resolver.
     steps:
       - repair: Run the tunneler directly on the host, or add its nameserver to the host manually.
 
@@ -293,7 +293,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#454, fixed: [0.19.3], since: '0.19.2'}
     meaning: '`ziti-edge-tunnel run-host -i` segfaults before logging anything.'
     steps:
-      - prevent: Upgrade to ziti-edge-tunnel 0.19.3 or later.
+      - repair: Upgrade to ziti-edge-tunnel 0.19.3 or later, and start it.
 
   - id: defect-ziti-tunnel-sdk-c-821
     title: Tunneler crashes when adding an identity without --identity-dir
@@ -306,7 +306,7 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25], conclusive: false}
     meaning: An add request with no name or token causes the same crash.
     steps:
-      - prevent: Start the tunneler with `--identity-dir`.
+      - repair: Start the tunneler with `--identity-dir`.
 
   - id: defect-ziti-tunnel-sdk-c-757
     title: Tunneler crashes on a DNS query for an empty name

@@ -40,7 +40,9 @@ signatures:
     texts:
       - pbuf_alloc failed
     bug: {issue: openziti/ziti-tunnel-sdk-c#1110, fixed: [1.5.3], conclusive: false}
-    meaning: Every dropped packet is logged. The buffer shortage is real, caused by slow readers or heavy UDP traffic.
+    meaning: >-
+      Every dropped packet is logged, and the fix only reduces that logging. The buffer shortage is real, caused by
+      slow readers or heavy UDP traffic.
     steps:
       - repair: Restart the tunneler if the messages continue.
         warning: restarting drops all connections through this tunneler.
@@ -71,7 +73,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#816, fixed: [1.4.2], since: '1.3.0'}
     meaning: The controller list includes a member with no client API URL.
     steps:
-      - prevent: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
+      - repair: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
 
   - id: defect-ziti-sdk-c-814
     title: Tunneler crashes when refreshing an expired API session
@@ -97,8 +99,9 @@ signatures:
       - misaligned message headers
     bug: {issue: openziti/ziti-sdk-c#810, fixed: [1.3.9], since: '1.3.0', conclusive: false}
     meaning: >-
-      The client wrongly rejects a message whose last header is empty, losing a dial or its data. If the error
-      includes lengths, as in fixed versions, the message really is malformed.
+      The client wrongly rejects a message whose last header is empty, and disconnects from the router, which drops
+      the client's connections through that router. If the error includes lengths, as in fixed versions, the message
+      really is malformed.
     steps:
       - prevent: Upgrade to ziti-edge-tunnel 1.3.9 or later.
 
@@ -290,3 +293,4 @@ signatures:
         warning: deleting an authenticator locks out any device that uses it.
         risky: true
       - repair: 'Enroll with the ziti CLI instead: `ziti edge enroll <file>.jwt --cert <cert> --key <key>`.'
+      - confirm: Confirm that the enrollment finishes and that the identity file is not empty.

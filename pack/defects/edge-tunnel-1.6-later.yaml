@@ -66,14 +66,23 @@ signatures:
       - failed to get api session
       - failed to get CA bundle from controller
     bug: {issue: openziti/ziti-sdk-c#1114, fixed: [1.18.6], since: '1.11.2', conclusive: false}
-    meaning: >-
-      A request that the tunneler sends only once after authenticating failed. Until it re-authenticates, the identity
-      can be left without services, routers or posture checks.
+    meaning: A request that the tunneler sends only once after authenticating failed.
+    causes:
+      - id: api-session
+        cause: Until it re-authenticates, the identity sends no posture data and can be left without services.
+        if: {text: [failed to get api session]}
+      - id: ca-bundle
+        cause: The identity keeps its current CA bundle, so it would miss a change of CA.
+        if: {text: [failed to get CA bundle]}
     steps:
       - repair: >-
           If the identity has no services once the controller is reachable, disable and re-enable it, or restart the
           tunneler.
         warning: restarting drops all connections through this tunneler.
+        for: api-session
+      - repair: If the network's CA bundle has changed, restart the tunneler once the controller is reachable.
+        warning: restarting drops all connections through this tunneler.
+        for: ca-bundle
 
   - id: defect-ziti-sdk-c-1111
     title: Tunneler crashes after renewing an identity's certificate
@@ -245,7 +254,7 @@ signatures:
       Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15. Healthy logs
       have the same info message, so zlog does not report this bug from a log.
     steps:
-      - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+      - repair: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
 
   - id: defect-ziti-sdk-c-939
     title: Tunneler crashes when an identity is removed
@@ -304,7 +313,9 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#872, fixed: [1.6.0], since: '1.2.0'}
     meaning: The identity file references a key in the original Windows or macOS host's key store.
     steps:
-      - repair: Enroll this host with its own JWT instead of copying an identity.
+      - repair: >-
+          Move the copied identity file out of the identity directory, enroll this host with its own JWT, and start
+          the tunneler.
 
   - id: defect-desktop-edge-win-824
     title: 'Re-enrolling an identity on Windows fails: Object already exists'
@@ -332,7 +343,8 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#920, fixed: []}
     meaning: The controller's certificate no longer matches the JWT used for URL or network JWT enrollment.
     steps:
-      - repair: Download a new network JWT from the controller.
+      - repair: Download a new network JWT from the controller, and enroll with it.
+      - confirm: Confirm that the enrollment finishes and that the identity file is not empty.
 
   - id: defect-ziti-sdk-c-1117
     title: 'OIDC token refresh is stuck: refresh is already in progress'

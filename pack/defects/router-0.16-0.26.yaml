@@ -14,7 +14,7 @@ signatures:
     bug: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
     meaning: The panic occurs on the tunneler's first service list request.
     steps:
-      - prevent: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
+      - repair: Upgrade the router to 0.26.10 or later. Until then, run 0.26.8 or remove the `tunnel` listener.
         warning: without that listener, the router neither hosts nor intercepts services.
 
   - id: defect-edge-1164
@@ -206,7 +206,7 @@ signatures:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
     steps:
-      - prevent: >-
+      - repair: >-
           Upgrade the router to 0.24.0 or later. Until then, add `tcp` to `protocols` in the service's intercept config.
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 

@@ -114,7 +114,8 @@ signatures:
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - prevent: Upgrade the routers to 1.4.0 or later.
+      - prevent: >-
+          Upgrade the routers to 1.5.1 or later, because 1.4.0 to 1.5.0 fail in the same way (openziti/ziti#2934).
 
   - id: defect-ziti-2482
     title: Router tries to start a DNS resolver in host or proxy mode

@@ -139,13 +139,12 @@ signatures:
       - router/xgress_edge.(*edgeClientConn).processBindV2
     panic: index out of range
     bug: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.4, 2.1.0]}
-    meaning: >-
-      An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
-      do this.
+    meaning: An authenticated client sent a cost header shorter than two bytes. The Go and C SDKs never do this.
     steps:
       - repair: Restart the router.
         warning: restarting drops all connections through this router.
-      - investigate: Look for a custom client among the identities with Bind permission.
+      - investigate: >-
+          Look for a custom client among the identities that use this router. In 1.6, it needs no Bind permission.
 
   - id: defect-ziti-4296-2
     same-as: defect-ziti-4296

@@ -145,6 +145,9 @@ signatures:
       - repair: Start the router.
         command: '@start ziti-router'
         run-on: the router's host
+      - confirm: Confirm that the router stays up.
+        command: systemctl status ziti-router
+        run-on: the router's host
 
   - id: defect-ziti-4058
     title: Validating the router data model crashes routers
@@ -160,7 +163,7 @@ signatures:
       `ziti fabric validate router-data-model` panics every router it queries if a session is revoked or an identity
       has a service config override.
     steps:
-      - prevent: Avoid this command until the routers are upgraded.
+      - prevent: Avoid `ziti fabric validate router-data-model` until the routers are upgraded.
 
   - id: defect-ziti-3857
     title: Router rejects external JWT clients after a controller failover
@@ -186,7 +189,7 @@ signatures:
       Links closed while a router was disconnected for a long time, but the controller still uses them. The fix is in
       the controller. `invalid link destination` is normal just after a link closes.
     steps:
-      - repair: If it persists for one link, restart the controllers one at a time.
+      - repair: If the error persists for one link, restart the controllers one at a time.
         warning: >-
           in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
           and dials pause.
