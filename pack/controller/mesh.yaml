@@ -237,7 +237,7 @@ signatures:
       - A VM pause, swapping or a hung disk stalled the peer, if all controllers fail to reach it and its log has a gap.
       - Packets are being lost in one direction, if this controller still receives traffic from the peer.
     remedy: >-
-      Test the control port in both directions with `nc -vz <host> <port>`. Check firewall rules for pairs that fail,
+      Test the control port in both directions with `nc -vz`. Check firewall rules for pairs that fail,
       and CPU, memory and disk on a controller that no peer can reach.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
@@ -306,7 +306,7 @@ signatures:
       - The peer's host is down or partitioned, if every other controller reports it too.
       - This host has lost network connectivity, if it reports the error for every peer.
       - A firewall is rejecting the connection, if only some pairs fail and other traffic reaches the host.
-    remedy: Check local routes and interfaces with `ip route get <address>`, then check the peer's host.
+    remedy: Check the local route to the logged address with `ip route get`, then check the peer's host.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: network is unreachable)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
@@ -344,7 +344,7 @@ signatures:
       - The peer was renamed or its DNS record was removed, if the name fails on every controller.
       - The address passed to `cluster add` has a typo, if it has never resolved.
     remedy: >-
-      Test the name with `getent hosts <name>` and restore its DNS record. To change the address instead, see `zlog
+      Test the logged name with `getent hosts` and restore its DNS record. To change the address instead, see `zlog
       rules show advertise-address-changed`.
     samples:
       match:

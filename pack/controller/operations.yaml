@@ -23,12 +23,16 @@ signatures:
       `edge.enrollment.signingCert.ca`, but logged it in full. If `type` ends in `PRIVATE KEY`, that key is exposed
       wherever the log is sent.
     causes:
-      - cause: The file contains both a certificate and a private key.
+      - cause: One of those files contains a private key.
         check: run `grep -c "PRIVATE KEY" <file>`.
-        confirmed-by: [PRIVATE KEY]
+        if: {text: [PRIVATE KEY]}
       - cause: The CA bundle contains a server or client certificate.
         check: run `openssl storeutl -noout -text -certs <file> | grep -E "Subject:|CA:"`.
         if: {text: [not a CA]}
+      - cause: A certificate in one of those files could not be parsed.
+        headline: Controller ignored a CA certificate that it cannot parse
+        if: {text: ['x509:']}
+      - {id: certificate, if: {text: [could not be parsed as a certificate, block is not a CA]}}
     steps:
       - check: Check each CA file for a private key. An extra certificate can stay.
         command: grep -c "PRIVATE KEY" {.file}
@@ -36,19 +40,31 @@ signatures:
         warning: >-
           if the rejected block is the signing certificate, replace it with a CA certificate. Nothing signed by a non-CA
           certificate will be trusted.
+        for: not certificate
       - repair: If a key was logged, remove it from the CA file immediately and review who can read the log.
         run-on: the controller's host
         warning: >-
           if the configuration refers to that key, move it to a separate file. The controller will not start without
           it.
+        for: not certificate
       - repair: If it was a server or client key, issue a new key and certificate from the same CA.
         warning: keep the SANs and the SPIFFE ID, or peers and clients will reject the controller.
+        for: not certificate
       - repair: >-
           If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
         warning: >-
           rotation requires new certificates for all routers and clients. Keep trusting the old CA until they have all
           migrated, or they will be locked out.
+        for: not certificate
       - repair: Purge the messages from the log and from every log collector.
+        for: not certificate
+      - repair: Find the logged `block` in those files. If the network needs that CA, install a valid copy.
+        run-on: the controller's host
+        warning: >-
+          if the rejected block is the signing certificate, replace it with a CA certificate. Nothing signed by a non-CA
+          certificate will be trusted.
+        for: certificate
+      - confirm: Confirm that the controller does not log the block at its next startup.
 
   - id: delayed-cleanup-repeats
     title: Controller is stuck in a background cleanup loop
@@ -58,7 +74,9 @@ signatures:
     operation: clean up expired API sessions
     texts:
       - could not delete event # controller/db/eventual_eventer.go
-    capture: [id]
+    capture:
+      id: id
+      database: {field: error, regex: ' (/[^\s:]+): '}
     harmless-note: A few messages with `database not open` are expected during a shutdown or snapshot restore.
     harmless:
       - {when: {text: database not open}}
@@ -69,13 +87,13 @@ signatures:
       queue. It repeats continuously, flooding the log and consuming a CPU core.
     causes:
       - cause: The disk is full or read-only.
-        check: run `df -h <dir>` and `findmnt -T <database>`.
+        check: run `df -h` and `findmnt -T` on the database file.
         confirmed-by: [no space left on device, read-only file system]
       - cause: The database is corrupt.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
       - check: Check whether the disk is full or read-only.
-        command: df -h {.dir|the directory}; findmnt -T {.database|the database file}
+        command: df -h {.database,database|the database file}; findmnt -T {.database,database|the database file}
         run-on: the controller's host
       - repair: Make the database writable, then restart the controller.
         command: '@restart ziti-controller'
@@ -195,6 +213,7 @@ signatures:
         warning: restarting a router drops all connections through it.
         impact: stop
         member: '{.another}'
+      - confirm: Confirm that the message does not recur after the next restart.
     see-also: >-
       A working watcher logs `identity file watcher received event, queuing reload` at info level. Even then, it never
       watches the CA file, and it loses track of a file once that file is replaced instead of overwritten, as `mv`,
@@ -234,6 +253,7 @@ signatures:
         warning: >-
           this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
           member, or their databases will diverge.
+      - confirm: Repeat the read-only check, and confirm that it finds no errors.
     see-also: >-
       The `snapshotting database to file` message gives the backup's path. The migration already attempted a repair, so
       recreate any entity whose `unfixable` error remains.
@@ -257,16 +277,23 @@ signatures:
     causes:
       - cause: An earlier version or a database repair left inconsistent data.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
+      - {id: no-identity, if: {text: [identity for router with id]}}
     steps:
       - investigate: >-
           Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+        for: not no-identity
       - repair: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
         run-on: each cluster member in turn
         warning: >-
           this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
           member, or their databases will diverge.
+        for: not no-identity
+      - repair: Get the procedure that recreates the router's identity.
+        command: zlog rules show tunneling-router-without-identity
+        warning: that procedure restarts the router. On the wrong router, it deletes a working identity's attributes.
+        for: no-identity
 
   - id: agent-listener-gone
     title: CLI agent listener has closed
@@ -289,12 +316,13 @@ signatures:
         check: run `ls /proc/<pid>/fd | wc -l`.
         confirmed-by: [too many open files]
     steps:
-      - repair: Restart the process during a quiet period. For a router, replace `controller` with `router`.
-        command: '@restart ziti-controller'
+      - repair: Restart the process during a quiet period.
+        command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
         warning: restarting a router drops all connections through it.
         impact: stop
         member: '{.another}'
+      - confirm: Confirm that the process responds to `ziti agent` again.
 
   - id: first-administrator-input
     title: Controller init failed to create the default admin
@@ -318,8 +346,10 @@ signatures:
       `ziti controller edge init`, or `ziti setup controller database`, did not complete. The command works only on a
       stopped, standalone controller.
     causes:
-      - cause: The display name (`-n`) has an invalid length, or the passwords did not match.
-        if: {text: [or more characters, or less characters, passwords did not match]}
+      - cause: The display name (`-n`) has an invalid length.
+        if: {text: [or more characters, or less characters]}
+      - cause: The password and its confirmation differed.
+        if: {text: [passwords did not match]}
       - cause: The command cannot prompt because it has no terminal, as in a script or container.
         check: it succeeds with `-u <user> -p <password>`.
         confirmed-by: [from shell]
@@ -380,10 +410,9 @@ signatures:
         if: {state: dns-fails}
       - cause: The `--home` directory was created with different addresses or by another version.
         check: list the directory's contents.
-      - {id: node-failed, if: {not-text: [could not check for root-ca]}}
     steps:
       - repair: If the error names a path, make it accessible to the user that runs the quickstart.
-        for: not node-failed
+        for: root-ca-unreadable
       - check: Read the preceding controller or router messages, which give the reason.
         for: not root-ca-unreadable
       - check: Check whether an earlier quickstart is using the ports.
@@ -473,6 +502,7 @@ signatures:
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
           instead of dropping `info` messages, which slows the process.
         run-on: in the service's command line
+      - confirm: Confirm that the process reports no more dropped messages.
     samples:
       match:
         - '{"time":"2026-11-22T19:35:05.123456789Z","level":"WARN","msg":"logging queue full, message drop summary","channel":"logging","dropped":120}'
@@ -504,6 +534,7 @@ signatures:
       - investigate: >-
           If the error recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+      - confirm: Confirm that the message does not recur at the controller's next startup.
 
   - id: enforcer-not-started
     title: Controller could not schedule a periodic cleanup
@@ -532,6 +563,7 @@ signatures:
         for: could-not-add
       - prevent: Report the message as an OpenZiti bug, because no setting affects the session enforcer's schedule.
         for: could-not-add-session
+      - confirm: Confirm that the message does not recur at the controller's next startup.
     samples:
       match:
         - '{"cause":"error frequency too large, must be smaller than 1h0m0s","enforcerName":"RevocationEnforcer","level":"error","msg":"could not add revocation enforcer","time":"2026-11-22T19:35:05.123Z"}'

@@ -20,11 +20,11 @@ signatures:
           run `systemctl cat ziti-controller` and `cat /opt/openziti/etc/controller/service.env`, or the router
           equivalents.
     steps:
-      - check: Find the flag in the systemd unit or in `ZITI_ARGS`. For a router, replace `controller` with `router`.
-        command: systemctl cat ziti-controller; cat /opt/openziti/etc/controller/service.env
+      - check: Find the flag in the systemd unit or in `ZITI_ARGS`.
+        command: systemctl cat {.unit|the systemd unit, such as ziti-router}; grep ZITI_ARGS /opt/openziti/etc/*/service.env
         run-on: the host
       - repair: Correct or remove the flag, then start the service.
-        command: '@start ziti-controller'
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
 
   - id: package-not-configured
@@ -71,6 +71,9 @@ signatures:
     texts:
       - 'ERROR: database file ''%s'' is not writable' # 1.6.8, from 1.1.6, until 1.7.2
       - 'realpath: missing operand' # coreutils
+    capture:
+      database: {field: text, regex: "database file '(/[^']+)' is"}
+      directory: {field: text, regex: "database file '(/[^']+)/[^/']+' is"}
     meaning: >-
       The 1.x package requires a writable `db:` file before it starts the controller. A cluster configuration has no
       `db:`, so it always fails with `realpath: missing operand` and an empty file name.
@@ -79,7 +82,7 @@ signatures:
         check: run `grep -nE "^(db|cluster|raft):" /var/lib/ziti-controller/config.yml`.
         confirmed-by: ['realpath: missing operand']
       - cause: The database file named in the error is missing or owned by another user.
-        check: run `ls -l <file>`.
+        check: run `ls -l` on that file.
         if: {not-text: ['realpath: missing operand', "database file '' is"]}
       - {id: no-db, if: {text: ['realpath: missing operand', "database file '' is"]}}
     steps:
@@ -89,7 +92,7 @@ signatures:
       - repair: >-
           If the controller is standalone and its database file exists, give the file the same owner as its directory
           and restart.
-        command: 'sudo chown --reference={.dir|the directory} {.file} && @restart ziti-controller'
+        command: 'sudo chown --reference={.dir,directory|the directory} {.file,database|the database file} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
@@ -150,6 +153,9 @@ signatures:
       - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the host
+      - confirm: Confirm that the service is running.
+        command: '@status {package-unit|ziti-controller or ziti-router}'
+        run-on: the host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
   - id: package-upgrade-aborted
@@ -179,6 +185,9 @@ signatures:
       - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the host
+      - confirm: Confirm that the service is running.
+        command: '@status {package-unit|ziti-controller or ziti-router}'
+        run-on: the host
     samples:
       match:
         - '{"level":"error","msg":"ERROR: could not stop ziti-controller.service; aborting upgrade","time":"2026-11-22T19:35:05.123Z"}'
@@ -199,7 +208,7 @@ signatures:
       - 'ERROR: root CA key not found: %s' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'ERROR: something went wrong during bootstrapping' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 1.1.6
     meaning: >-
-      The script stopped before it finished setting up the controller. In a container, this causes a restart loop.
+      The script stopped before it finished the setup. In a container, this causes a restart loop.
     causes:
       - id: something-went-wrong
         cause: A setup command failed, and its error is printed before this message.
@@ -225,6 +234,7 @@ signatures:
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
           it.
         for: not something-went-wrong or root-ca-missing
+      - confirm: Confirm that the script now finishes without an error.
 
   - id: package-cluster-init-failed
     title: Controller bootstrap could not initialize the cluster
@@ -249,12 +259,17 @@ signatures:
       - cause: No administrator password was provided.
         check: look for `ZITI_PWD` in the answer file.
         confirmed-by: [ZITI_PWD must be set]
-      - cause: The container has no systemd, so its entrypoint must initialize the cluster.
+      - id: no-systemd
+        cause: The script ran without systemd, so it did not start the controller.
         if: {text: [systemd not available]}
     steps:
+      - repair: Run `ziti controller run config.yml` as the service user, in the controller's working directory.
+        run-on: the controller's host
+        for: no-systemd
       - investigate: Check that the controller is running, and review its log if it is not.
         command: '@status ziti-controller; @log-last ziti-controller 50'
         run-on: the controller's host
+        for: not no-systemd
       - repair: >-
           If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
           is already done.
@@ -264,9 +279,11 @@ signatures:
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
         versions: '>=1.4'
+        for: any
       - repair: If this controller should join an existing cluster, add it using a current member's address.
         command: '@cluster add tls:{.host}:{.port}'
         run-on: the new controller, as root
+        for: any
     see-also: >-
       The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips
       initialization if `ZITI_PWD` is empty. The script can print `INFO: cluster initialized successfully` even after

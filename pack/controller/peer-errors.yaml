@@ -24,7 +24,8 @@ signatures:
       - cause: The service does not exist, or the identity has no Bind policy for it.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE`.
         if: {not-text: [no identity configured, service must be supplied, will not support mutual TLS]}
-      - cause: The bind point's `identity:` section is missing `file` (or `env`) or `service`.
+      - id: setting-missing
+        cause: The bind point's `identity:` section is missing `file` (or `env`) or `service`.
         if: {text: [no identity configured, service must be supplied]}
       - id: no-mutual-tls
         cause: The bind point is listening, but does not request client certificates.
@@ -33,7 +34,7 @@ signatures:
       - check: Check that the service exists and that the identity can bind it.
         command: ziti edge policy-advisor identities {.identity} {.service}
         run-on: the network that carries the service
-        for: not no-mutual-tls
+        for: not no-mutual-tls or setting-missing
       - repair: Correct the bind point's `identity:` settings and restart the controller.
         run-on: in the `web` configuration
         warning: >-
@@ -130,7 +131,7 @@ signatures:
         check: look at the Connected column in `ziti agent cluster list`.
         if: {state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
-        check: run `nc -vz <host> <port>`.
+        check: run `nc -vz` with the host and port in `address`.
         if: {state: connect-fails}
       - cause: The controllers reject each other's certificates or belong to different clusters.
         check: look for earlier messages with the same address or `peerId`.
@@ -267,13 +268,13 @@ signatures:
     harmless:
       - {when: {error: already present}}
     retried: {limit: 10m, subject: [address]}
-    meaning: The member at `address` is unreachable. The controller retries with a backoff of 1 second to 1 minute.
+    meaning: The controller could not connect to `address`. It retries with a backoff of 1 second to 1 minute.
     causes:
       - cause: The peer is stopped or still starting.
         check: all other controllers log failures for the same `address`.
         if: {state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
-        check: run `nc -vz <host> <port>` on this host.
+        check: run `nc -vz` on this host, with the host and port in `address`.
         if: {state: connect-fails}
       - cause: The cluster still lists a member that no longer exists.
         check: run `ziti agent cluster list`.

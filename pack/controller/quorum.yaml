@@ -173,7 +173,7 @@ signatures:
       - check: Find the missing voters.
         command: '@cluster list'
         run-on: each controller, as root
-      - repair: Restart the missing voters.
+      - repair: Start the missing voters or, if they are running, restore the network between the members.
       - check: Check whether enough voters have returned to elect a leader.
         command: '@cluster list'
         run-on: any running member, as root

@@ -331,6 +331,7 @@ signatures:
         if: {text: [cannot transfer leadership to itself]}
     remedy: >-
       Choose a connected voter from `ziti agent cluster list` and run `ziti agent cluster transfer-leadership <id>`.
+      If the leader is the only voter, add another first.
     samples:
       match:
         - '{"error":"error transferring leadership: leadership transfer timeout","level":"error","msg":"failed to transfer leadership","time":"2026-11-22T19:33:06.328Z"}'

@@ -81,7 +81,12 @@ signatures:
       - {msg: router fingerprint mismatch}
       - {msg: incorrect fingerprint/unenrolled router}
       - {error: incorrect fingerprint/unenrolled router}
-    capture: [routerId, fp, givenFp, givenFps]
+    capture:
+      fp: fp
+      givenFp: givenFp
+      givenFps: givenFps
+      routerId: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]
+      router: [routerId, {field: text, regex: 'routerId: ([^,)\s]+)'}]
     meaning: >-
       The router presented a certificate that the controller does not have on record, and was rejected. `fp` is the
       expected fingerprint and `givenFp` (`givenFps` in older versions) is the presented one.
@@ -150,7 +155,7 @@ signatures:
     causes:
       - cause: The JWT from `ziti edge re-enroll edge-router` has not been used.
         check: >-
-          `ziti edge list edge-routers 'id="<router-id>"' -j` shows `isVerified` as false and an `enrollmentExpiresAt`
+          `ziti edge list edge-routers 'limit none' -j` shows its `isVerified` as false and an `enrollmentExpiresAt`
           time.
         confirmed-by: [router enrollment incomplete]
     steps:
@@ -354,7 +359,14 @@ signatures:
       - {error: 'retries creating circuit ['}
       - {msg: 'retries creating circuit ['}
       - {msg: 'circuit creation failed after ['}
-    capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
+    capture:
+      serviceId: serviceId
+      serviceName: serviceName
+      sessionId: sessionId
+      apiSessionId: apiSessionId
+      attemptNumber: attemptNumber
+      error: error
+      circuitId: [circuitId, {field: text, regex: 'creating circuit \[c/([^\]]+)\]'}]
     harmless-note: This is expected while the backend server or its hosting tunneler restarts, provided later dials succeed.
     meaning: The controller could not route the circuit to a terminator, so the client's dial failed.
     causes:

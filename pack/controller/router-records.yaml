@@ -9,7 +9,7 @@ signatures:
     program: controller
     operation: synchronize network state
     texts:
-      - unable to update precedence for terminator %s to %s (%s) # controller/model/terminator_manager.go
+      - {text: 'unable to update precedence for terminator %s to %s (%s)', values: [terminatorid]} # controller/model/terminator_manager.go
     harmless-note: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
@@ -156,7 +156,7 @@ signatures:
       - check: Check for another identity with the router's name, and rename it if there is one.
         command: ziti edge list identities 'name="{.routername|the router name}"'
       - repair: Disable and re-enable the router's tunneler to recreate the identity.
-        command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
+        command: ziti edge update edge-router {.routername|the router name} --tunneler-enabled=false && ziti edge update edge-router {.routername|the router name} --tunneler-enabled=true
         warning: on a router that has its identity, this deletes the identity's attributes and policy references.
         risky: true
       - repair: Restore the identity's role attributes and its direct policy references.

@@ -13,7 +13,7 @@ signatures:
       - timed out sending serverHello message for edge router, queuing again # controller/sync_strats/sync_instant.go
       - timed out sending serverHello message for edge router, connection closed, giving up # controller/sync_strats/sync_instant.go
       - could not marshal serverHello # controller/sync_strats/sync_instant.go
-      - 'connecting router has closed control channel [id: %s], ignoring' # controller/sync_strats/sync_instant.go
+      - {text: 'connecting router has closed control channel [id: %s], ignoring', values: [routerId]} # controller/sync_strats/sync_instant.go
       - attempting to start synchronization with edge router, but it has disconnected # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId, routerChannelIsOpen]
     harmless-note: One occurrence per reconnect is expected.
@@ -25,8 +25,8 @@ signatures:
       - cause: The network is slow or the router is overloaded.
         check: '`queuing again` repeats for the same `routerName`.'
     steps:
-      - check: Check whether the router is now online.
-        command: ziti edge list edge-routers 'name="{routerName}"'
+      - check: Check that the router is online and that its `syncStatus` is `SYNC_DONE`.
+        command: ziti edge list edge-routers 'id="{routerId}"' -j
       - check: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
@@ -122,7 +122,10 @@ signatures:
     causes:
       - cause: The control channel dropped.
         check: look for `disconnected` with the same `routerId`.
+      - {id: no-router-logged, if: {text: [could not send public keys]}}
     steps:
+      - check: Find the `routerId` in the `exiting synchronization` message that follows.
+        for: no-router-logged
       - check: Validate the router data model. If no differences are listed, no action is needed.
         command: ziti fabric validate router-data-model 'id="{routerId}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
@@ -159,12 +162,15 @@ signatures:
     causes:
       - cause: The router disconnected during the sync.
         confirmed-by: [channel is closed]
+        if: {not-text: [error querying api session, into proto, convert to proto]}
       - cause: The API session had just ended, which is harmless.
         if: {text: [not found]}
+      - {id: all-routers, if: {text: [individual api session added]}}
     steps:
       - check: Check that the router is online. It resyncs API sessions when it reconnects.
         command: ziti edge list edge-routers 'id="{routerId}"'
-      - repair: If the router is online but rejects a client, re-authenticate that client.
+        for: not all-routers
+      - repair: If an online router rejects a client, re-authenticate that client.
         run-on: the device
 
   - id: change-not-passed-to-routers
@@ -260,21 +266,33 @@ signatures:
     causes:
       - cause: The peer renewed its certificate, and this controller does not have the new one yet.
         check: '`error` is `could not verify fingerprint for router`, and the failures soon stop.'
+        if: {not-text: [not found, not yet enrolled]}
       - cause: The peer is an unknown or cloned router.
         check: look up the logged `routerId`.
+      - id: unenrolled
+        cause: The controller has no enrolled router with that ID.
+        if: {text: [not found, not yet enrolled]}
     steps:
       - repair: Wait a minute for any certificate renewal to propagate.
-        for: just-began
+        for: [just-began, not unenrolled]
       - check: If failures continue, look up the router's registered fingerprint.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
+        for: not unenrolled
       - check: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
         run-on: that router's host
+        for: not unenrolled
       - repair: >-
           If they differ, restore the router's correct certificate. If you do not recognize the router, find out who
           owns its host.
         command: zlog rules show router-fp-mismatch
         warning: that procedure restarts the router, and re-enrolling invalidates its earlier certificates.
+        for: not unenrolled
+      - check: Check whether the router was deleted or is awaiting enrollment.
+        command: ziti fabric list routers 'id="{routerId}"'
+        for: unenrolled
+      - repair: If it is listed, see `zlog rules show router-enroll-incomplete`. Otherwise, find out who runs it.
+        for: unenrolled
     see-also: >-
       The router logs `unable to verify link`, and dials with no other path fail with `can't route from A -> B`.
 
@@ -311,8 +329,10 @@ signatures:
         if: {text: [not found by fingerprint]}
       - cause: The control channel closed before the new certificates were sent.
         if: {text: [failed to send enrollment certificate response]}
-      - cause: The request came without a client certificate or could not be decoded.
+      - id: bad-request
+        cause: The request came without a client certificate or could not be decoded.
         if: {text: [enrollment without certificate, could not convert message]}
+      - {id: error-logged, if: {text: [enrollment failed]}}
     steps:
       - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
         command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
@@ -329,6 +349,9 @@ signatures:
       - repair: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
+        for: not bad-request
+      - repair: If the message recurs, report it with the router and controller versions.
+        for: not error-logged
       - repair: Wait for `{quote:router-renewed}`. The router retries only in the certificate's last week.
         run-on: the router's host
         warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
@@ -411,10 +434,10 @@ signatures:
       - cause: The cluster has no leader or is read-only.
         confirmed-by: [no leader, readonly state]
     steps:
-      - check: Check that the cluster has a leader.
+      - check: Check that the cluster has a leader and that all controllers run the same version.
         command: '@cluster list'
         run-on: the controller's host
-      - repair: Once a leader is elected, rerun any quiesce, dequiesce or decommission command that failed.
+      - repair: Once writes succeed again, rerun any quiesce, dequiesce or decommission command that failed.
 
   - id: client-activity-not-recorded
     title: Controller failed to record API session activity

@@ -18,7 +18,7 @@ signatures:
       - cause: The database is rejecting writes or, for MFA enrollment, the cluster has no leader.
         check: read the error at the end of the message.
     steps:
-      - repair: Fix the logged error. In a cluster, check that there is a leader.
+      - repair: Fix the logged error. For MFA enrollment in a cluster, check that there is a leader.
         command: '@cluster list'
         run-on: the controller's host
       - repair: Submit a new TOTP code.

@@ -13,7 +13,11 @@ signatures:
       - failed to initialize raft bolt storage # controller/raft/raft.go
       - 'failed to initialize raft snapshot store in: ''%s''' # controller/raft/raft.go
       - {text: failed to initialize data directory, file: controller/raft/raft.go, level: error, quote: data-dir-unusable}
-    capture: [dir, snapshotDir, error]
+    capture:
+      dir: dir
+      snapshotDir: snapshotDir
+      error: error
+      directory: [{field: snapshotDir, regex: '^(/.+)'}, {field: error, regex: ' (/\S+)/raft\.db: '}]
     meaning: The controller exits because it cannot open `raft.db` or `snapshots` in `cluster.dataDir`.
     causes:
       - cause: The service user lacks permission to open the files.
@@ -25,32 +29,51 @@ signatures:
       - cause: The `raft.db` file is corrupt.
         check: rule out ownership and disk space first.
         if: {text: [invalid database, checksum error, version mismatch]}
+      - {id: no-directory, if: {text: [failed to initialize data directory]}}
+      - {id: file-system, if: {text: [data directory, raft snapshot store, permission denied, no space left on device, read-only file system]}}
     steps:
-      - check: Check file ownership and disk space.
-        command: sudo ls -l {.datadir|the cluster.dataDir path}; df -h {.datadir|the cluster.dataDir path}
+      - check: Find the part of the path that is missing or unusable.
+        command: sudo namei -l {dir|the cluster.dataDir path}
         run-on: the controller's host
+        for: no-directory
+      - repair: >-
+          Correct `cluster.dataDir`, mount its volume or create the directory for the service user. Then start
+          the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+        warning: if this controller has run before, find its data first. It would start empty in a new directory.
+        for: no-directory
+      - check: Check file ownership and disk space.
+        command: sudo ls -l {.datadir,directory|the cluster.dataDir path}; df -h {.datadir,directory|the cluster.dataDir path}
+        run-on: the controller's host
+        for: not no-directory
       - repair: Restore the service user's ownership or free disk space, then restart the controller.
-        command: 'sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && @restart ziti-controller'
+        command: 'sudo chown -R --reference={.datadir,directory|the cluster.dataDir path} {.datadir,directory|the cluster.dataDir path} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
           its contents to free space; that loses data.
         impact: stop
+        for: not no-directory
       - repair: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
-        command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -aH {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
           `zlog rules show recipe-recover-without-quorum` instead of resetting it.
         impact: stop
+        for: not file-system
       - check: If `raft.db` is corrupt, check that the other members have a leader.
         command: '@cluster list'
         run-on: another member, as root
+        for: not file-system
       - repair: >-
           If `raft.db` is corrupt and the other members have a leader, reset this controller and rejoin it:
         risky: true
+        for: not file-system
       - recipe: recipe-rejoin-node
         risky: true
+        for: not file-system
     see-also: If another controller process holds the files open, startup hangs without a message.
 
   - id: upgrade-backup-failed
@@ -61,14 +84,16 @@ signatures:
     operation: open or upgrade the database
     texts:
       - 'failed to create bolt db snapshot: %s' # controller/storage/boltz/migration.go
+    capture:
+      directory: {field: text, regex: ' (/\S+)/[^/\s]+-\d{8}-\d{6}: '}
     meaning: >-
       The controller must copy the database to `<database>-YYYYMMDD-HHMMSS` before a schema migration. The copy
       failed, so it exited with the database unchanged. On a full disk, each restart leaves another partial copy.
     causes:
       - cause: The disk has no room for a second copy of the database.
-        check: compare `df -h <dir>` with `ls -lh <database>`.
+        check: compare the free space in `df -h` with the size of the database.
       - cause: The service user cannot write to the database directory.
-        check: run `ls -ld <dir>`.
+        check: run `ls -ld` on that directory.
     steps:
       - repair: Stop the service so that it creates no more partial copies.
         command: '@stop ziti-controller'
@@ -76,7 +101,7 @@ signatures:
         warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
       - check: Check that the directory is writable and has room for a full copy of the database.
-        command: df -h {.dir|the directory}; ls -ld {.dir|the directory}; ls -lh {.dir|the directory}
+        command: df -h {.dir,directory|the directory}; ls -ld {.dir,directory|the directory}; ls -lh {.dir,directory|the directory}
         run-on: the controller's host
       - repair: >-
           If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
@@ -149,6 +174,8 @@ signatures:
       - unable to rename current db file [%s] to [%s] (%s) # controller/storage/boltz/db.go
       - unable to rename new db snapshot file [%s] to [%s] (%s) # controller/storage/boltz/db.go
       - unable to write snapshot data to file [%s] (%s) # controller/storage/boltz/db.go
+    capture:
+      directory: {field: text, regex: 'file \[(/[^\]]+)/ctrl-ha\.db'}
     meaning: >-
       A write or rename failed during a restore, and the controller panicked. The old database survives as
       `ctrl-ha.db` or `ctrl-ha.db.previous`, and the controller retries the restore at startup.
@@ -159,16 +186,16 @@ signatures:
         check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
     steps:
       - repair: Stop the service and back up the data directory.
-        command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -aH {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: this controller's host
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
       - repair: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
-        command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
+        command: df -h {.datadir,directory|the cluster.dataDir path}; sudo ls -l {.datadir,directory|the cluster.dataDir path}
         run-on: this controller's host
       - repair: If `ctrl-ha.db` is missing, put the old database back.
-        command: sudo mv -n {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir|the cluster.dataDir path}/ctrl-ha.db
+        command: sudo mv -n {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db
         run-on: this controller's host
         warning: do not start the controller without `ctrl-ha.db`; it would create an empty database.
       - repair: Start the controller to retry the restore.
@@ -265,7 +292,7 @@ signatures:
         impact: stop
       - prevent: Report the message and stack trace at https://github.com/openziti/ziti/issues.
       - check: >-
-          Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
+          If this began with an upgrade and no `Migrated` message has followed, roll back to the last working version.
         command: "@log ziti-controller | grep 'Migrated'"
         run-on: the controller's host
         warning: >-

@@ -103,6 +103,8 @@ signatures:
     texts:
       - 'error creating listener for server: %s at %s, %s' # xweb/v3 server.go:194, from 2.0.0
       - 'error running server: %s at %s, %s' # xweb/v3 server.go:198, from 2.0.0
+    capture:
+      listen-port: {field: text, regex: 'listen tcp \S*:(\d+): '}
     meaning: >-
       A `web` entry is not being served. If its listener failed to bind, 2.0 and later then panic with `invalid memory
       address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
@@ -136,7 +138,7 @@ signatures:
         impact: stop
         for: stopped-serving
       - check: Find the process listening on the `interface` port, usually 1280.
-        command: '@show-port {.port}'
+        command: '@show-port {.port,listen-port|the port}'
         run-on: the controller's host
         for: not permission-denied or cannot-assign-requested or stopped-serving
       - check: If it is another controller, determine which one has the correct config and data before stopping either.
@@ -386,12 +388,13 @@ signatures:
     causes:
       - cause: A duration has no unit, such as `5` instead of `5s`.
         confirmed-by: [missing unit in duration]
-        if: {not-text: [minRouterCost, must be at least, must be at most]}
+        if: {not-text: [minRouterCost, must be at least, must be at most, messageQueueSize, eventQueueSize, is missing, must provide, be map, be a map, be a list, must be a string, logLevel]}
       - cause: A number is quoted, or the value is not numeric.
         confirmed-by: [must be integer value]
-        if: {not-text: [Must be between 0, must be at least, must be at most]}
+        if: {not-text: [Must be between 0, must be at least, must be at most, duration, is missing, must provide, be map, be a map, be a list, must be a string, logLevel]}
       - cause: The value is out of range.
         check: the error states the limit.
+        if: {not-text: [duration, between number between, messageQueueSize, eventQueueSize, is missing, must provide, be map, be a map, be a list, must be a string, logLevel]}
     steps:
       - repair: Add or correct the value, or remove an optional setting to use its default.
         run-on: '{.at|the affected host}'
@@ -440,25 +443,27 @@ signatures:
       - required configuration value [edge.enrollment.cert] is missing # controller/config/config_edge.go
       - required configuration value [edge.enrollment.key] is missing # controller/config/config_edge.go
     meaning: >-
-      The controller exits without the certificate and key that sign router and client certificates. The error
-      abbreviates the settings, which are `edge.enrollment.signingCert.cert` and `.key`.
+      The controller exits without the certificate and key that sign router and client certificates. The settings are
+      `cert`, `key` and the optional `ca` in `edge.enrollment.signingCert`.
     causes:
       - cause: The path is wrong, or is relative to a different working directory.
         check: see the paths under `signingCert`. The Linux package runs in /var/lib/ziti-controller.
         if: {not-text: [required configuration value]}
       - cause: The service user cannot read the file.
-        check: run `ls -l <file>` and `namei -l <file>`.
+        check: run `namei -l` on the file.
         confirmed-by: [permission denied]
         if: {not-text: [required configuration value]}
       - cause: The path has a `file:` or `pem:` prefix, which `cert` and `ca` do not support.
         check: look for the prefix under `signingCert`.
         if: {not-text: [required configuration value]}
-      - cause: The `signingCert` section lacks `cert` or `key`.
+      - id: setting-missing
+        cause: The `signingCert` section lacks `cert` or `key`.
         if: {text: [required configuration value]}
     steps:
       - check: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
         run-on: the controller's host
+        for: not setting-missing
       - repair: Set absolute paths that the service user can read, then restart the controller.
         run-on: in `edge.enrollment.signingCert`
       - repair: If the files are missing, restore them from a backup.
@@ -477,8 +482,10 @@ signatures:
     causes:
       - cause: '`identity.ca` is not set.'
         check: 'the logged path is empty: `file: : open : no such file`.'
+        if: {text: ['open : no such file']}
       - cause: '`identity.ca` has an unsupported `file:` or `pem:` prefix.'
         check: the prefix appears in the logged path.
+        if: {not-text: ['open : no such file']}
     steps:
       - repair: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
         command: '@start ziti-controller'
