@@ -14,7 +14,9 @@ signatures:
       - token claim verification failed # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
       - encountered a candidate but no verification result was found # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
       - encountered a candidate but no token issuer was found # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
-    capture: [authMethod]
+    capture:
+      authMethod: authMethod
+      externalid: {field: error, regex: '\[external id\] and claim id \[([^\]]+)\]'}
     retried: {limit: 10m}
     meaning: >-
       Primary authentication succeeded, but the controller rejected the additional token that the auth policy
@@ -22,18 +24,25 @@ signatures:
     causes:
       - cause: The token has expired or was signed with an unknown key.
         check: read the `error` field.
+        if: {not-text: [token claim verification failed]}
       - cause: No identity has the token's external ID.
         check: '`identity not found by externalId` appears nearby.'
+        if: {known: externalid}
       - cause: The token's audience or issuer does not match the signer.
         check: compare the token's `aud` and `iss` claims with the expected value in `error`.
+      - {id: claims, if: {text: [token claim verification failed]}}
+      - {id: no-error, if: {text: [encountered a candidate but]}}
     steps:
       - investigate: Read the `error` field, and look for a nearby `identity not found by externalId` message.
+        for: not no-error
       - repair: If the token has expired, ask the user to log in at the provider again.
+        for: not claims
       - repair: If that message appears, set the identity's external ID to the claim ID in `error`.
-        command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
+        command: ziti edge update identity {.name|the identity name} -x {externalid|the external ID}
         warning: >-
           verify who owns this ID; they gain this identity's access. A device whose certificate maps to the old external
           ID is locked out.
+        if: {known: externalid}
       - repair: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
@@ -132,7 +141,7 @@ signatures:
       - {when: {text: revoked}}
     retried: {limit: 10m}
     meaning: >-
-      The reason is at the end of the `oidc_error` message, which is not in JSON format and does not identify the
+      The reason is in the `oidc_error` values of the message, which is not in JSON format and does not identify the
       client.
     causes:
       - cause: The client was offline too long or logged out, so its refresh token is no longer valid.
@@ -143,11 +152,13 @@ signatures:
         if: {text: [peer certificate fingerprint does not match token]}
       - cause: The request came from a script, scanner or misconfigured OIDC client instead of a Ziti client.
         if: {text: [client not found, auth request is missing redirect_uri]}
-      - cause: A custom application uses a redirect URI that is not in the `edge-oidc` API's `redirectURIs`.
+      - id: redirect-uri
+        cause: A custom application uses a redirect URI that is not in the `edge-oidc` API's `redirectURIs`.
         check: review the controller's `web` configuration.
+        if: {not-text: [request error oidc_error, client not found, missing redirect_uri]}
     steps:
       - investigate: >-
-          Read the reason at the end of the message. An expired or revoked token needs no action, because the client
+          Read the reason in the message. An expired or revoked token needs no action, because the client
           re-authenticates.
       - repair: >-
           If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` option under `web`,
@@ -157,6 +168,7 @@ signatures:
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`.
+        for: redirect-uri
 
   - id: oidc-name-not-served
     title: Controller does not serve OIDC for a hostname
@@ -166,7 +178,7 @@ signatures:
     operation: authenticate
     texts:
       - a server certificate has a wildcard DNS SAN but no edge-oidc 'allowedHostnames' are configured; the wildcard will not be used as an OIDC issuer # controller/webapis/oidc-api.go, from 2.1.0
-      - edge-oidc allowedHostnames entry "%s" is not covered by any active server certificate SAN; ignoring # controller/webapis/oidc-api.go, from 2.1.0
+      - {text: 'edge-oidc allowedHostnames entry "%s" is not covered by any active server certificate SAN; ignoring', values: [entry]} # controller/webapis/oidc-api.go, from 2.1.0
     harmless-note: This is harmless if clients use a hostname that is an exact SAN in the certificate.
     meaning: >-
       OIDC requires an explicit hostname that matches a server certificate, and a wildcard SAN alone is not enough.
@@ -176,9 +188,10 @@ signatures:
         check: >-
           `curl -k https://<name>:<port>/oidc/.well-known/openid-configuration` returns 404. List the SANs with
           `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
-        confirmed-by: [wildcard DNS SAN]
-      - cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
-        confirmed-by: [not covered by any active server certificate SAN]
+        if: {text: [wildcard DNS SAN]}
+      - id: not-covered
+        cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
+        if: {text: [not covered by any active server certificate SAN]}
     steps:
       - check: Check whether OIDC discovery returns 404 for the hostname that clients use.
         command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
@@ -189,6 +202,15 @@ signatures:
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
         impact: stop
+        for: not not-covered
+      - repair: >-
+          Correct {entry|the logged entry} in the `edge-oidc` API's `allowedHostnames`, or configure a server
+          certificate that covers it. Then restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: authentication and new connections through this controller pause during the restart.
+        impact: stop
+        for: not-covered
     see-also: >-
       The controller does not log the 404 responses. In 2.0, authentication through a wildcard hostname fails silently
       (openziti/ziti#3891, fixed in 2.1.0-pre1).
@@ -248,8 +270,8 @@ signatures:
         versions: '>=2.0'
         for: queue-full
         risky: true
-      - investigate: Find out whether the identity's tokens may have been stolen, for example from a lost device.
-      - repair: If you suspect that tokens were stolen, revoke all of the identity's sessions.
+      - investigate: Find out whether any identity's tokens may have been stolen, for example from a lost device.
+      - repair: If you suspect that tokens were stolen, revoke all of that identity's sessions.
         command: ziti edge create revocation identity {.identityid|the identity ID}
         warning: >-
           this disconnects the identity's clients until they re-authenticate. To block access, you must also disable
@@ -284,13 +306,13 @@ signatures:
       - cause: The client renewed its certificate, or its token was copied to another host.
         check: only one `fingerprint` is affected, and re-authenticating fixes it.
         if: {text: [does not match any bound fingerprint]}
-      - id: expired
-        cause: The certificate expired during the API session.
+      - cause: The certificate expired during the API session.
         if: {text: [is expired]}
       - id: not-issued-by
         cause: The issuing CA was removed or disabled.
         check: run `ziti edge list cas`.
         if: {text: [not issued by a trusted CA]}
+      - {id: identity-expired, if: {text: [client certificate is expired]}}
     steps:
       - repair: Re-authenticate the client, which is enough after a certificate renewal.
         run-on: the device
@@ -302,8 +324,10 @@ signatures:
         run-on: the proxy
         warning: the change briefly drops connections through the proxy.
         for: no-client-certificate
-      - check: >-
-          Check whether the CA was deliberately removed or disabled. For an expired certificate, see
-          `login-cert-expired`.
+      - check: Check whether the CA was deliberately removed or disabled.
         command: ziti edge list cas
-        for: expired or not-issued-by
+        for: not-issued-by
+      - repair: Replace the identity's expired certificate.
+        command: zlog rules show login-cert-expired
+        warning: re-enrolling invalidates the identity's current certificate.
+        for: identity-expired

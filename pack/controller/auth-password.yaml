@@ -53,7 +53,7 @@ signatures:
     meaning: No authenticator on this network has that username. The `error` field is always null for this message.
     causes:
       - cause: The username is misspelled or belongs to a different network.
-        check: run `ziti edge list authenticators 'updbUsername="<name>"'`.
+        check: look for it in `ziti edge list authenticators 'method="updb" limit none'`.
       - cause: The identity has only a certificate authenticator.
         check: run `ziti edge list authenticators 'identity="<id>"'`.
       - cause: >-
@@ -64,7 +64,7 @@ signatures:
       - check: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
       - repair: If the identity should have a password but has none, create one.
-        command: ziti edge create authenticator updb {.identity} {.username|the username}
+        command: ziti edge create authenticator updb {.identity} {username|the username}
       - check: If even `admin` is unknown, check the startup log to find out why the database is empty.
         run-on: the controller's host
         warning: do not initialize this controller if the network has others. That would bootstrap a second cluster.
@@ -114,14 +114,14 @@ signatures:
         versions: <2.0
       - prevent: >-
           Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
-        command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.number}
+        command: ziti edge update auth-policy {authPolicyId} --primary-updb-max-attempts {.number}
         warning: >-
           the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
           In 2.x, the update clears the policy's tags.
         versions: <2.0
         risky: true
       - prevent: Restore the previous limit after the upgrade.
-        command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.previous-limit|the previous limit}
+        command: ziti edge update auth-policy {authPolicyId} --primary-updb-max-attempts {.previous-limit|the previous limit}
         versions: <2.0
         warning: in 2.x, the update clears the policy's tags.
         risky: true
@@ -157,7 +157,7 @@ signatures:
     program: controller
     operation: authenticate
     texts:
-      - 'the identity [%s] is disabled, disabledAt %s, disabledUntil: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
+      - {text: 'the identity [%s] is disabled, disabledAt %s, disabledUntil: %s', values: [identityId]} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - 'identity is disabled, disabledAt: %s, disabledUntil: %s' # controller/model/authenticator_mod_updb.go, from 1.6.2
       - 'authentication failed, identity is disabled (disabledAt: %s, disabledUntil: %s)' # controller/model/authenticator_mod_cert.go, from 1.6.2
       - authentication failed, identity is disabled # controller/model/authenticator_mod_cert.go, until 1.6.1
@@ -206,7 +206,7 @@ signatures:
     operation: authenticate
     texts:
       - invalid certificate authentication, not allowed by auth policy # controller/model/authenticator_mod_cert.go
-      - 'auth policy does not allow updb authentication, authPolicyId: %s' # controller/model/authenticator_mod_updb.go, from 1.6.2
+      - {text: 'auth policy does not allow updb authentication, authPolicyId: %s', values: [authPolicyId]} # controller/model/authenticator_mod_updb.go, from 1.6.2
       - auth policy does not allow updb authentication # controller/model/authenticator_mod_updb.go, until 1.6.1
     capture: [identityId, authPolicyId, username, fingerprint]
     meaning: >-
@@ -215,7 +215,7 @@ signatures:
     resolved-meaning: The identity's auth policy did not permit the certificate or password authentication it attempted.
     causes:
       - cause: The policy was tightened, or the identity was assigned a stricter one.
-        check: run `ziti edge list auth-policies 'id="<auth-policy-id>"'`.
+        check: look for the logged `authPolicyId` in `ziti edge list auth-policies 'limit none'`.
       - cause: A user who should use the identity provider tried an old identity file or password.
         check: the policy allows only ext-jwt.
       - {id: does-not-allow, if: {text: [does not allow updb]}}
@@ -246,7 +246,7 @@ signatures:
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-auth-policy-missing
-    title: 'Authentication failed: auth policy lookup error'
+    title: Controller failed to look up an identity's auth policy
     category: access
     severity: error
     program: controller
@@ -261,7 +261,7 @@ signatures:
     meaning: The controller could not read the identity's auth policy, without which the identity cannot authenticate.
     causes:
       - cause: The identity refers to an auth policy that no longer exists.
-        check: run `ziti edge list auth-policies 'id="<auth-policy-id>"'`.
+        check: look for the logged `authPolicyId` in `ziti edge list auth-policies 'limit none'`.
       - cause: The database was unreadable.
         check: read `error` and look for other database errors at the same time.
     steps:

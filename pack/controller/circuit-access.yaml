@@ -58,7 +58,7 @@ signatures:
     operation: dial a service
     texts:
       - invalid edge router for session # controller/handler_edge_ctrl/errors.go
-      - 'edge router %s may not be used for service %s by identity %s: %s' # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
+      - {text: 'edge router %s may not be used for service %s by identity %s: %s', values: [router-name, service, identity]} # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
     capture: [routerId, operation, error]
     harmless-note: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
     retried: {subject: [error]}
@@ -68,25 +68,30 @@ signatures:
     causes:
       - cause: No service edge router policy assigns this router to the service.
         check: run `ziti edge list service service-edge-router-policies SERVICE`.
+        confirmed-by: [no service edge router policy links]
       - cause: No edge router policy assigns this router to the identity.
         check: run `ziti edge list identity edge-router-policies IDENTITY`.
+        confirmed-by: [no edge router policy links]
+        if: {not-text: [': no service edge router policy links']}
       - cause: A router's tunneler can use only its own router, which is not assigned to the service.
         check: >-
           the router's tunneler hosts or intercepts the service, and the router is missing from `ziti edge list service
           edge-routers SERVICE`.
         confirmed-by: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]
       - {id: tunnel-create, if: {text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}}
+      - {id: service-has-router, if: {text: [policy links the], not-text: [no service edge router policy links]}}
+      - {id: identity-has-router, if: {text: [policy links the], not-text: [no edge router policy links]}}
     steps:
       - check: Check which of the two lists is missing the router.
         command: ziti edge list service edge-routers {.service} 'limit none'; ziti edge list identity edge-routers {.identity} 'limit none'
         for: [not tunnel-create, no-router-policy]
       - repair: If the service does not have the router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId,router-name}
         risky: true
-        for: tunnel-create or any
+        for: [tunnel-create or any, not service-has-router]
       - repair: If the identity does not have the router, create an edge router policy.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
-        for: not tunnel-create
+        command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId,router-name}
+        for: not tunnel-create or identity-has-router
         risky: true
       - investigate: Find out who changed an edge router policy, a service edge router policy or a role attribute.
         for: resolved
@@ -220,7 +225,7 @@ signatures:
     program: router
     operation: run a router's tunneler
     texts:
-      - {text: 'identity deleted or disabled %s, eventType: %s', level: info} # router/xgress_edge_tunnel/tunneler.go, from 1.4.0
+      - {text: 'identity deleted or disabled %s, eventType: %s', level: info, values: [routerid]} # router/xgress_edge_tunnel/tunneler.go, from 1.4.0
     harmless-note: This is expected if you deliberately turned off tunneling for the router.
     meaning: >-
       The built-in tunneler immediately stops intercepting and hosting, but the router keeps serving other clients.
@@ -228,10 +233,10 @@ signatures:
     causes:
       - id: deleted
         cause: Tunneling was turned off for the router, or the router was deleted.
-        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'id="<router-id>"' -j`.
+        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'limit none' -j` for the logged ID.
         if: {text: [identity.deleted]}
       - cause: The router's identity was disabled.
-        check: look at `disabled` in `ziti edge list identities 'id="<router-id>"' -j`.
+        check: look at `disabled` in `ziti edge list identities 'limit none' -j` for the logged ID.
         if: {not-text: [identity.deleted]}
     steps:
       - investigate: Find out who made the change, and whether it was intentional.
@@ -242,8 +247,8 @@ signatures:
         risky: true
         for: deleted
       - repair: >-
-          If the identity was disabled by mistake, enable it with the management API's `identities/<router-id>/enable`
-          endpoint.
+          If the identity was disabled by mistake, enable it with the management API's
+          `identities/{routerid|ID}/enable` endpoint.
         risky: true
         for: not deleted
       - repair: If the tunneler does not recover within a few minutes, restart the router.

@@ -23,21 +23,21 @@ signatures:
     meaning: No router, tunneler or application had a terminator for the service when it was dialed.
     causes:
       - cause: The hosting tunneler or application is stopped or not connected to an edge router.
-        check: run `ziti edge list service terminators <name>`.
+        check: run `ziti edge list service terminators` for the service.
       - cause: The hosting identity has no Bind policy for the service.
-        check: '`ziti edge policy-advisor services <name> -q` should show Bind as Y for the host.'
+        check: '`ziti edge policy-advisor services -q` should show Bind as Y for the host and the service.'
         after: [write-service-policy, dial-policy-changed]
       - cause: Edge router and service edge router policies give the host and the service no router in common.
-        check: run `ziti edge policy-advisor identities <host> <name> -q`.
+        check: run `ziti edge policy-advisor identities -q` for the hosting identity and the service.
         after: [write-edge-router-policy, write-service-edge-router-policy, dial-router-policy-changed]
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
-        check: run `ziti edge list service configs <name>`.
+        check: run `ziti edge list service configs` for the service.
     steps:
       - repair: >-
           Start the tunneler or application that hosts the service, and keep it running whenever the service is
           needed.
       - check: If it was running, check that it has Bind access and a router in common with the service.
-        command: ziti edge policy-advisor identities {.host} {.service,serviceId|the service} -q
+        command: ziti edge policy-advisor identities {.hosting-identity} {.service,serviceId|the service} -q
         for: no-service-policy or no-router-policy or router-offline
       - repair: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
@@ -80,13 +80,13 @@ signatures:
       - cause: >-
           The hosts set `listenOptions.bindUsingEdgeIdentity` or `listenOptions.identity`, but the client dials
           without an instance ID.
-        check: look at the Identity column in `ziti edge list service terminators <name>`.
+        check: look at the Identity column in `ziti edge list service terminators` for the service.
         if: {unknown: instance-id}
       - cause: The host selected by `dialOptions.identity` or the SDK's identity dial option is offline.
-        check: run `ziti edge list service terminators <name>`.
+        check: run `ziti edge list service terminators` for the service.
         if: {known: instance-id}
       - cause: The host binds with a different instance ID, or with none.
-        check: compare it with the Identity column in `ziti edge list service terminators <name>`.
+        check: compare it with the Identity column in `ziti edge list service terminators` for the service.
         if: {known: instance-id}
     steps:
       - check: List the service's instance IDs, shown in the Identity column.
@@ -113,7 +113,7 @@ signatures:
     operation: dial a service
     texts:
       - service %s has no online terminators for instanceId %s # controller/network/network.go
-      - router with id=%s on terminator with id=%s for service name=%s is not online # controller/network/network.go
+      - {text: 'router with id=%s on terminator with id=%s for service name=%s is not online', values: [offline-id, _, service]} # controller/network/network.go
     capture: [error, routerId, operation, token]
     harmless-note: This is expected during a router or controller restart, until the router reconnects.
     retried: {subject: [error]}
@@ -123,7 +123,7 @@ signatures:
     causes:
       - cause: The terminating router is down or has lost its control channel.
         check: >-
-          find it with `ziti edge list service terminators <name>`, then look at Online in `ziti fabric list routers
+          find it with `ziti edge list service terminators`, then look at Online in `ziti fabric list routers
           'name="ROUTER"'`.
       - cause: The terminating router is connected only to other controllers in the cluster.
         check: run `ziti fabric inspect connected-routers`.
@@ -136,6 +136,10 @@ signatures:
         command: ziti edge list service terminators {.service}
       - check: Check whether that router is online, and that it is not disabled.
         command: ziti fabric list routers 'name="{.router}"'
+        if: {unknown: offline-id}
+      - check: Check whether the router in the error is back online, and that it is not disabled.
+        command: ziti fabric list routers 'id="{offline-id|the router ID}"'
+        if: {known: offline-id}
       - repair: If the router is offline, start it or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
@@ -158,7 +162,7 @@ signatures:
     program: controller
     operation: dial a service
     texts:
-      - can't route from %s -> %s # controller/network/network_path.go
+      - {text: "can't route from %s -> %s", values: [source-id, destination-id]} # controller/network/network_path.go
       - can't route from %s -> %s. destination unreachable # controller/network/network_path.go
       - not routable (!srcR||!dstR) # controller/network/network_path.go
     capture: [error, routerId, operation, token]
@@ -188,8 +192,8 @@ signatures:
         command: ziti fabric list links 'limit none'
         for: no-link
       - repair: If they have no link, allow one to reach the other's link listener, or both to reach a third router.
-      - check: If a link should exist, validate the router's links against the controller.
-        command: ziti fabric validate router-links 'name="{.router}"'
+      - check: If a link should exist, validate both routers' links against the controller.
+        command: ziti fabric validate router-links 'id="{source-id|the first router ID}" or id="{destination-id|the second router ID}"'
       - repair: If validation finds a mismatch, restart that router.
         command: '@restart ziti-router'
         run-on: that router's host
@@ -229,8 +233,8 @@ signatures:
     operation: dial a service
     texts:
       - terminatorStrategy with name %s not found # controller/xt/registry.go
-      - 'strategy %s errored selecting terminator for service %s: %s' # controller/network/network.go
-      - strategy %s did not select terminator for service %s # controller/network/network.go
+      - {text: 'strategy %s errored selecting terminator for service %s: %s', values: [_, service]} # controller/network/network.go
+      - {text: 'strategy %s did not select terminator for service %s', values: [_, service]} # controller/network/network.go
     capture: [error, routerId, operation, token]
     meaning: The controller could not select a terminator, so the dial failed.
     causes:
@@ -240,9 +244,7 @@ signatures:
     steps:
       - check: Check the service's Terminator Strategy column.
         command: ziti edge list services 'name="{.service}" or id="{.service}"'
-      - repair: >-
-          If it is not smartrouting, weighted, random or sticky, reset it to the default, which can change the host that
-          clients reach.
+      - repair: If it is not smartrouting, reset it to that default, which can change the host that clients reach.
         command: ziti edge update service {.service} --terminator-strategy smartrouting
     see-also: The circuit event's cause is `INVALID_STRATEGY` for an unknown strategy, and `STRATEGY_ERR` otherwise.
 
@@ -286,9 +288,9 @@ signatures:
       router tunneler binds, the identity lacks access to it.
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
-        check: run `ziti edge list services 'id="<id>"'`.
+        check: look for the service in `ziti edge list services 'limit none'`.
       - cause: No service policy gives the identity access to the service.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities -q` for the identity and the service.
         if: {not-text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
       - id: tunnel-create-terminator
         cause: If the service still exists, the router's identity no longer has a Bind policy for it.
@@ -297,6 +299,10 @@ signatures:
     steps:
       - check: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{serviceId|the service ID}"'
+        if: {unknown: serviceName}
+      - check: Check whether the service still exists.
+        command: ziti edge list services 'name="{serviceName|the service name}"'
+        if: {known: serviceName}
       - check: If the service exists, check the identity's policies.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         for: [not tunnel-create-terminator, no-service-policy]
@@ -304,8 +310,9 @@ signatures:
         for: just-began
       - repair: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
+        for: not tunnel-create-terminator
       - repair: If the policy advisor shows Bind as N for the router, restore its Bind policy.
-        command: ziti edge policy-advisor identities {.router} {.service} -q
+        command: ziti edge policy-advisor identities {routerId,router} {.service} -q
         for: tunnel-create-terminator
         risky: true
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
@@ -336,14 +343,21 @@ signatures:
       - cause: The client authenticated before the controller was upgraded to a version from 2.0.0 to 2.0.2.
         check: confirm the controller's version.
         if: {versions: '>=2.0.0 <2.0.3'}
+      - {id: hosting, if: {text: [create.terminator]}}
     steps:
       - check: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        for: no-service-policy
+        for: [no-service-policy, not hosting]
+      - check: Check that the policy advisor shows Bind as Y for the hosting identity.
+        command: ziti edge policy-advisor identities {.hosting-identity} {.service} -q
+        for: hosting
+      - repair: If Bind is Y, restart the hosting tunneler or application, which drops its connections.
+        for: hosting
       - repair: >-
           If Dial is Y, restart the client, which drops its connections. Go SDK clients renew sessions automatically,
           but ziti-edge-tunnel and the desktop and mobile clients may not.
         run-on: the client's host
+        for: not hosting
       - prevent: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, upgrade the controller to 2.0.3.
         run-on: the controller's host
         warning: >-
@@ -368,7 +382,7 @@ signatures:
     capture: [operation, error, token]
     harmless-note: One message per client is expected after a controller restarts with a new database.
     retried: {subject: [token]}
-    meaning: The controller has no record of the client's API session, so the client must re-authenticate.
+    meaning: The controller did not accept the client's API session, so the client must re-authenticate.
     causes:
       - cause: The API session expired or was removed by an identity change or `ziti edge delete api-session`.
         check: look for the identity in `ziti edge list api-sessions`.

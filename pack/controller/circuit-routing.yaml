@@ -11,8 +11,8 @@ signatures:
     operation: dial a service
     texts:
       - {text: route attempt for circuit failed, generic: true, quote: route-attempt-failed} # controller/network/network.go
-      - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true, quote: route-failed} # controller/network/routesender.go
-      - {text: 'error creating route for [s/%s] on [r/%s] (%s)', generic: true} # controller/network/routesender.go
+      - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true, quote: route-failed, values: [_, _, circuitId]} # controller/network/routesender.go
+      - {text: 'error creating route for [s/%s] on [r/%s] (%s)', generic: true, values: [circuitId]} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
     harmless-note: This is harmless if the retry succeeds.
     harmless:
@@ -44,7 +44,7 @@ signatures:
     program: controller
     operation: dial a service
     texts:
-      - timeout creating routes for [s/%s] # controller/network/routesender.go
+      - {text: 'timeout creating routes for [s/%s]', values: [circuitId]} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, attemptNumber, error]
     harmless-note: A single timeout is expected when a router goes down.
     retried: {}
@@ -94,7 +94,7 @@ signatures:
       logs may print the code as a memory address.
     causes:
       - cause: A manually created terminator has a misspelled binding or an address without `tcp:`.
-        check: review the Binding and Address columns in `ziti fabric list terminators 'service.name="<name>"'`.
+        check: review the Binding and Address columns in `ziti fabric list terminators 'limit none'` for the service.
       - cause: The router's configuration has no `edge:` section or has invalid `dialers:` options.
         check: the next message contains `unable to create dialer`.
       - cause: A 2.x router reported another dial error with a code that a 1.x controller does not know.
@@ -108,7 +108,7 @@ signatures:
         command: ziti fabric list terminators 'service="{serviceId}"'
       - repair: >-
           If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
-        command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
+        command: ziti fabric create terminator {serviceId} {.router} tcp:{.host}:{.port}
       - check: If you created a replacement, check that it is listed.
         command: ziti fabric list terminators 'service="{serviceId}"'
       - repair: If you replaced a terminator, delete the faulty one.
@@ -168,8 +168,8 @@ signatures:
     harmless-note: A single failure is expected when a router disconnects.
     retried: {}
     meaning: >-
-      The route could not be sent within a few seconds. `error sending route message` can also mean that the router
-      received it but did not respond in time.
+      The route could not be sent within a few seconds. `error sending route message` is about the reroute of an
+      existing circuit, and can also mean that the router did not respond in time.
     causes:
       - cause: The router's control channel just closed.
         check: the controller logs `disconnected` for this `routerId`.
@@ -183,9 +183,7 @@ signatures:
           in its configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
         run-on: the router's host
-    see-also: >-
-      The dial then fails with `timeout creating routes`. The same message after `rerouting circuit` refers to a
-      reroute instead.
+    see-also: After `failure sending route message`, the attempt fails with `timeout creating routes`.
 
   - id: circuit-response-not-delivered
     title: Controller could not send a circuit response to a router

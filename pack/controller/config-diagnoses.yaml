@@ -15,6 +15,7 @@ diagnoses:
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}
       - {id: no-version, cause: "The file has no top-level `v: 3`.", if: {text: [config version]}}
+      - {id: wrong-type, if: {text: ['interface conversion: '], not-text: ['is nil, not string']}}
     remedy:
       - repair: 'If this is the right file and it is complete, set an unindented `v: 3` at the top.'
         run-on: '{node}'
@@ -22,7 +23,11 @@ diagnoses:
       - repair: Correct the line or setting that the error names.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
-        for: not nil-not-string or no-version
+        for: not nil-not-string or no-version or wrong-type
+      - repair: Correct the setting that is empty or of the wrong type. The panic names none, so review recent edits.
+        run-on: '{node}'
+        warning: do not change `db` or `dataDir`, or the controller will start without its data.
+        for: wrong-type
       - repair: Fill in the setting that has no value.
         run-on: '{node}'
         warning: for `db` or `dataDir`, use the previous path, or the controller will start without its data.
@@ -63,7 +68,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because it found no `db` or `dataDir` setting.'
     cause: The controller ignores a setting that is misspelled, incorrectly indented or named for a different version.
-    resolved-summary: '{node} did not start because it found no `db` or `dataDir` setting. It has since started.'
+    resolved-summary: '{node} did not start because a required setting was missing. It has since started.'
     causes:
       - id: required-configuration
         if: {text: [required configuration, required value, identity section not found, 'must provide [ctrl']}
@@ -144,7 +149,11 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: no-advertise-config, at: node}]}
-      - {name: version that panics, confidence: likely, steps: [{see: config-nil-text, at: node, where: {major: ""}}]}
+      - name: version that panics
+        confidence: likely
+        headline: '{node} cannot start: ctrl.options.advertiseAddress is probably missing'
+        summary: '{node} panicked on a setting without a value, which is usually `ctrl.options.advertiseAddress`.'
+        steps: [{see: config-nil-text, at: node, where: {major: ""}}]
 
   - id: config-file-missing
     title: Controller configuration file is missing or unreadable
@@ -221,7 +230,7 @@ diagnoses:
         for: not address-already-in or permission-denied
       - repair: If the port is below 1024, give the service `CAP_NET_BIND_SERVICE`.
         run-on: '{node}'
-        for: permission-denied
+        for: [not address-already-in or cannot-assign-requested, any]
         risky: true
       - recipe: recipe-start
         with: {node: '{node}'}

@@ -131,11 +131,13 @@ signatures:
         hint: "unable to open controller database ["
       - msg: {regex: 'unable to open controller database \[.*\] \(timeout\)'}
         hint: "unable to open controller database ["
+    capture:
+      path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
     meaning: >-
       The controller timed out waiting for the file lock. This is rare in a cluster, where a second process instead
       hangs silently on `raft.db` after `starting ziti-controller`.
     causes:
-      - A second controller is using the same data directory, in which case `fuser -v <file>` shows it.
+      - A second controller is using the same data directory, in which case `fuser -v` on the file shows it.
       - The previous process is still shutting down, in which case a retry succeeds within seconds.
       - A backup or inspection tool has the file open.
     remedy: >-
@@ -188,8 +190,10 @@ signatures:
         The path in `db:` or on the command line names an empty file or the database of a controller that was never
         initialized.
       - The path points to a different location inside the container or service than in your shell.
+      - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - repair: To join an existing cluster, remove `db:`, which would bootstrap a second one.
+        for: not by-command
       - repair: To migrate, use the original controller's database.
       - repair: To rebuild a cluster, restore the latest backup.
         command: zlog rules show recipe-restore-alone
@@ -269,6 +273,9 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} cannot use its database because the file has corrupt pages.'
+    causes:
+      - {id: clustered, if: {text: [ctrl-ha.db, raft.db, error starting raft]}}
+      - {id: standalone, if: {text: [unable to open controller database], not-text: [ctrl-ha.db, raft.db]}}
     remedy:
       - investigate: Check the disk for errors before reusing it.
         command: sudo dmesg | grep -iE 'i/o error|bad sector'
@@ -278,9 +285,11 @@ diagnoses:
           If the cluster has other members, reset {node} and rejoin it. With only two voters, skip the removal, which
           needs a leader:
         warning: anything that exists only on {node} will be lost.
+        for: not standalone
         risky: true
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+        for: not standalone
         risky: true
       - repair: If this is the cluster's only member, restore the latest backup instead.
         if: {unknown: node.other-voters}
@@ -288,14 +297,16 @@ diagnoses:
         warning: all changes since the backup will be lost.
         impact: reset
         member: '{node}'
+        for: not standalone
         risky: true
-      - repair: If this is a standalone controller, replace its `db:` file with the latest backup instead.
+      - repair: If this is a standalone controller, replace its `db:` file with the latest backup.
         if: {unknown: node.other-voters}
-        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e "$DB.damaged" && @stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -n "$COPY" "$DB" && sudo chown --reference="$DB.damaged" "$DB" && @start ziti-controller && @status ziti-controller'
+        command: ': "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e {bad.db|the db path}.damaged && @stop ziti-controller && sudo mv -n {bad.db|the db path} {bad.db|the db path}.damaged && sudo cp -n "$COPY" {bad.db|the db path} && sudo chown --reference={bad.db|the db path}.damaged {bad.db|the db path} && @start ziti-controller && @status ziti-controller'
         run-on: '{node}'
         warning: all changes since the backup will be lost.
         impact: stop
         member: '{.another}'
+        for: not clustered
         risky: true
     confirm:
       - command: bbolt check "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db"
@@ -310,7 +321,7 @@ diagnoses:
     suppresses: [controller-panic, restart-loop]
     evidence: [db-invalid, raft-start-failed, db-open-failed, raft-crc-failed, go-panic, panic-database, panic-logged, cluster-log-not-opened, peer-conn-refused]
     when:
-      - {confidence: certain, steps: [{see: [db-invalid, page-damaged, panic-database], at: node}]}
+      - {confidence: certain, steps: [{see: [db-invalid, page-damaged, panic-database], at: node, as: bad}]}
 
   - id: database-locked
     title: Controller's data directory is locked by another process
@@ -324,7 +335,7 @@ diagnoses:
     resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
       - check: List the processes that have the database open (`raft.db` in a cluster).
-        command: sudo fuser -v {.database|the raft.db or db file}
+        command: sudo fuser -v {lock.path,.database|the raft.db or db file}
         run-on: '{node}'
       - repair: Stop the one that is not the service's main process, and keep it from using this directory.
         command: '@status ziti-controller'
@@ -342,7 +353,7 @@ diagnoses:
     resolved-by:
       - {see: [storage-opened, db-up-to-date], at: node}
     when:
-      - {confidence: certain, steps: [{see: db-lock-timeout, at: node}]}
+      - {confidence: certain, steps: [{see: db-lock-timeout, at: node, as: lock}]}
       - confidence: likely
         headline: "{node}'s startup is stuck, probably because another process has locked its database"
         summary: '{node} logged nothing after it began to start. That is how it waits for a lock on its storage.'

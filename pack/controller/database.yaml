@@ -54,11 +54,15 @@ signatures:
       - {msg: failed to send snapshot to}
       - {text: ".stage]"} # a staged snapshot
       - {msg: error bootstrapping raft} # the source of a migration
+    capture:
+      db: # only a standalone controller reports this error unwrapped
+        - {field: error, regex: '^unable to open controller database \[(/[^\]]+)\]'}
+        - {field: msg, regex: '^panic: unable to open controller database \[(/[^\]]+)\]'}
     meaning: Both meta pages are invalid, so the file is truncated, overwritten or not a database.
     causes:
       - A crash or power loss occurred on storage that acknowledges writes before persisting them.
       - The file was copied or restored while the controller was running.
-      - The path points to the wrong file, as shown by its size and `file <path>`.
+      - The path points to the wrong file, as shown by its size and the `file` command.
     steps:
       - repair: Preserve the file.
       - check: >-
@@ -410,10 +414,13 @@ signatures:
       - {error: {contains: 'raft.db: operation not permitted'}}
       - {error: {regex: 'unable to open controller database \[.*(permission denied|operation not permitted)'}, hint: 'unable to open controller database ['}
       - {error: {regex: '^mkdir \S+: (permission denied|operation not permitted)'}, msg: '{quote:data-dir-unusable}'}
-    capture: {why: {field: text, regex: '(permission denied|operation not permitted)'}}
+    capture:
+      why: {field: text, regex: '(permission denied|operation not permitted)'}
+      dir: [{field: error, regex: 'open (/\S+)/(?:raft|ctrl-ha)\.db: '}, {field: error, regex: '^mkdir (/\S+): '}]
+      db: {field: error, regex: '^unable to open controller database \[([^\]]+)\]'}
     meaning: The service user lacks permission to write the controller's database files.
     causes:
-      - Another user owns the files, often root after a manual start, as shown by `ls -l <dataDir>`.
+      - Another user owns the files, often root after a manual start, as shown by `ls -l`.
       - cause: A security profile or an immutable flag (see `lsattr`) blocks access despite correct ownership.
         confirmed-by: [operation not permitted]
     remedy: >-

@@ -72,7 +72,7 @@ signatures:
         check: '`externalIdClaim` has an empty `location`, and every new device of this CA fails.'
     steps:
       - check: Compare the CA's `externalIdClaim` with the certificate.
-        command: ziti edge list cas -j; openssl x509 -in cert.pem -noout -text
+        command: ziti edge list cas -j; openssl x509 -in {.cert-file|the certificate file} -noout -text
       - repair: >-
           If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
           later.
@@ -101,7 +101,7 @@ signatures:
     meaning: An existing identity is already enrolled with this certificate.
     causes:
       - cause: The device enrolled a second time.
-        check: '`ziti edge list authenticators ''certFingerprint="FINGERPRINT"''` shows its identity.'
+        check: the authenticator with the logged `fingerprint` belongs to its identity.
       - cause: The same certificate was copied to several devices.
         check: the identity belongs to a different device.
     steps:
@@ -121,7 +121,13 @@ signatures:
       - failed to create identity with authenticator # controller/model/enrollment_mod_ca.go
       - failed to create identity, enrollment failed # controller/model/enrollment_mod_ca.go
       - failed to create identity # controller/model/enrollment_mod_token.go
-    capture: [fingerprint, externalId, requestedName, determinedName, identityId]
+    capture:
+      fingerprint: fingerprint
+      externalId: externalId
+      requestedName: requestedName
+      determinedName: determinedName
+      identityId: identityId
+      duplicate: {field: error, regex: "value '([^']+)'"}
     meaning: The certificate or token was accepted, but the new identity could not be saved.
     causes:
       - id: duplicate-value
@@ -140,7 +146,7 @@ signatures:
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
         for: could-not-read
       - check: Find the identity with the conflicting name or external ID.
-        command: ziti edge list identities 'name="{.name}" or externalId="{.externalId|the external ID}"'
+        command: ziti edge list identities 'name="{duplicate,determinedName|the name}" or externalId="{externalId,duplicate|the external ID}"'
         for: duplicate-value
       - repair: If it is the same device or user, create a one-day enrollment token for that identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
@@ -177,7 +183,7 @@ signatures:
       - investigate: Read the preceding log messages. If they give no reason, check the token's `exp`, `kid` and claims.
       - check: Compare those values with the signer. If the token has expired, log in to the provider again.
         command: ziti edge list ext-jwt-signers -j
-      - repair: Correct the signer using the options in `--help`.
+      - repair: If the signer is wrong, correct it using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           updating a signer affects all its users and clears its tags and cached keys. If the provider is unreachable,
@@ -235,9 +241,12 @@ signatures:
     program: controller
     operation: enroll through an identity provider
     texts:
-      - token enrollment attempted but issuer %s - %s does not allow cert enrollment # controller/model/enrollment_mod_token.go, from 2.0.0
-      - token enrollment attempted but issuer %s - %s does not allow token enrollment # controller/model/enrollment_mod_token.go, from 2.0.0
-    capture: [issuerName, issuerId]
+      - {text: 'token enrollment attempted but issuer %s - %s does not allow cert enrollment', values: [_, issuerId]} # controller/model/enrollment_mod_token.go, from 2.0.0
+      - {text: 'token enrollment attempted but issuer %s - %s does not allow token enrollment', values: [_, issuerId]} # controller/model/enrollment_mod_token.go, from 2.0.0
+    capture:
+      issuerName: issuerName
+      issuerId: issuerId
+      mode: {field: msg, regex: 'does not allow (cert|token) enrollment'}
     harmless-note: This is expected if users are not meant to enroll themselves.
     meaning: >-
       A user with no identity tried to enroll through the identity provider, but the signer does not allow this type
@@ -250,10 +259,8 @@ signatures:
       - repair: If they should, create the identity manually.
         command: ziti edge create identity {.name|a name for the identity} --external-id {.externalId|the external ID} -a {.attributes}
         risky: true
-      - repair: >-
-          If all of the provider's users may enroll, enable it on the signer. Use `--enroll-to-token` for clients that
-          do not store a certificate.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-to-cert
+      - repair: If all of the provider's users may enroll, enable it on the signer.
+        command: ziti edge update ext-jwt-signer {issuerId|the signer ID} --enroll-to-{mode|cert or token}
         versions: '>=1.8'
         warning: anyone with an account at the provider can then create an identity. This also clears the signer's tags.
         risky: true
@@ -266,10 +273,10 @@ signatures:
     program: controller
     operation: enroll through an identity provider
     texts:
-      - token enrollment attempted but auth policy %s does not allow cert authentication # controller/model/enrollment_mod_token.go, from 2.0.0
-      - token enrollment attempted but auth policy %s does not allow ext-jwt authentication # controller/model/enrollment_mod_token.go, from 2.0.0
-      - token enrollment attempted but auth policy %s does not allow ext-jwt authentication from the matching token issue limited to %s given %s # controller/model/enrollment_mod_token.go, from 2.0.0
-      - could not read auth policy %s # controller/model/enrollment_mod_token.go, from 2.0.0
+      - {text: 'token enrollment attempted but auth policy %s does not allow cert authentication', values: [policyid]} # controller/model/enrollment_mod_token.go, from 2.0.0
+      - {text: 'token enrollment attempted but auth policy %s does not allow ext-jwt authentication', values: [policyid]} # controller/model/enrollment_mod_token.go, from 2.0.0
+      - {text: 'token enrollment attempted but auth policy %s does not allow ext-jwt authentication from the matching token issue limited to %s given %s', values: [policyid, _, signer]} # controller/model/enrollment_mod_token.go, from 2.0.0
+      - {text: 'could not read auth policy %s', values: [policyid]} # controller/model/enrollment_mod_token.go, from 2.0.0
     meaning: >-
       The auth policy shown in the error is unreadable or would never let the new identity authenticate, so the
       controller did not create it.
@@ -277,7 +284,7 @@ signatures:
       - cause: >-
           The signer's enrollment auth policy, or `default` if none is set, does not allow certificates or this
           signer.
-        check: run `ziti edge list auth-policies 'id="<id>"'`.
+        check: look for the logged policy in `ziti edge list auth-policies 'limit none'`.
         if: {text: [does not allow]}
       - id: could-not-read
         cause: The auth policy is missing, or the database could not be read.
@@ -290,24 +297,24 @@ signatures:
         command: ziti edge list auth-policies 'id="{.policyid|the policy ID}"'
       - repair: >-
           If the provider's users should be able to enroll, assign the signer an enrollment auth policy that allows it.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-auth-policy {.policy}
+        command: ziti edge update ext-jwt-signer {.signer|the signer ID} --enroll-auth-policy {.policy}
         versions: '>=1.8'
         warning: this policy applies to every identity that enrolls afterward. The signer's tags are cleared.
         risky: true
       - repair: To keep the current policy instead, allow certificates in it.
-        command: ziti edge update auth-policy {.policy} --primary-cert-allowed
+        command: ziti edge update auth-policy {.policyid|the policy ID} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy, and clears its tags.
         for: not could-not-read or does-not-allow
         risky: true
       - repair: To keep the current policy instead, allow external JWTs in it.
-        command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed
+        command: ziti edge update auth-policy {.policyid|the policy ID} --primary-ext-jwt-allowed
         warning: >-
           this allows external JWTs for every identity with the policy, from any signer unless it lists some. It also
           clears its tags.
         for: not could-not-read or does-not-allow-cert
         risky: true
-      - repair: Add the signer to the policy's allowed signers.
-        command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed-signers {.oldid|the old ID} --primary-ext-jwt-allowed-signers {.newid|the new ID}
+      - repair: To keep the current policy instead, add the signer. Repeat the flag for each ID after `limited to`.
+        command: ziti edge update auth-policy {.policyid|the policy ID} --primary-ext-jwt-allowed-signers {.allowed-id|an ID that is already allowed} --primary-ext-jwt-allowed-signers {.signer|the signer ID}
         warning: this replaces the list and clears the policy's tags. Include every signer, or its users are locked out.
         for: limited
         risky: true
@@ -319,14 +326,16 @@ signatures:
     program: controller
     operation: enroll through an identity provider
     texts:
-      - duplicate identity found for external id %s # controller/model/enrollment_mod_token.go, from 2.0.0
+      - {text: 'duplicate identity found for external id %s', values: [externalid]} # controller/model/enrollment_mod_token.go, from 2.0.0
     harmless-note: This is harmless if the user can authenticate.
     retried: {limit: 10m}
     meaning: The user tried to enroll again, but an identity already has the logged external ID.
     causes:
       - cause: The user is setting up a second device or has reinstalled the client.
-        check: run `ziti edge list identities 'externalId="<id>"'`.
+        check: the identity with the logged external ID is that user's.
     steps:
+      - check: Find the existing identity.
+        command: ziti edge list identities 'externalId="{externalid|the external ID}"'
       - repair: Log in with the existing identity instead of enrolling.
         run-on: the device
       - repair: If a second device needs its own certificate, create an enrollment token for the same identity.

@@ -16,7 +16,9 @@ signatures:
         The configuration is from another version. Names such as `circuit` and `session` need 1.4 or later, and
         `fabric.cluster` became `cluster` in 1.3.
       - The type is misspelled.
-    remedy: Change `type` to one of the listed values and restart the controller.
+    steps:
+      - repair: Change `type` to one of the listed values and restart the controller.
+      - confirm: Confirm that the controller starts without this warning.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:304","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"warning","msg":"invalid event type. valid types are fabric.cluster,fabric.circuits,edge.sessions,services,metrics","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
@@ -38,11 +40,16 @@ signatures:
       - cause: The Service Bus handler's `connectionString`, `topic` or `queue` is not a string.
         if: {text: [invalid service bus]}
       - cause: A type, format or subscription option is invalid, or a setting is missing.
-        if: {not-text: [invalid service bus]}
-      - cause: The output file cannot be opened.
+        if: {not-text: [invalid service bus, cannot write to log file path]}
+      - id: unwritable
+        cause: The output file cannot be opened.
         if: {text: [cannot write to log file path]}
-    remedy: >-
-      Correct the `events` section and restart the controller.
+    steps:
+      - repair: Correct the `events` section and restart the controller.
+        for: not unwritable
+      - repair: Make the logged path writable for the service user, or correct it under `events`. Then restart.
+        for: unwritable
+      - confirm: Confirm that the controller starts and stays up.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:220","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to create event handler: invalid handler type","time":"2026-11-22T19:43:15.356Z"}'
@@ -64,7 +71,9 @@ signatures:
     causes:
       - The broker is down, in which case connection errors appear nearby.
       - The broker or the network cannot keep up with the event rate.
-    remedy: Restore the broker, increase the handler's `bufferSize` or subscribe to fewer events.
+    steps:
+      - repair: Restore the broker, increase the handler's `bufferSize` or subscribe to fewer events.
+      - confirm: Confirm that new events reach the broker.
     samples:
       match:
         - '{"level":"error","msg":"amqp queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
@@ -85,8 +94,11 @@ signatures:
       The controller retries the event indefinitely, and drops later events once its buffer fills.
     causes:
       - The connection to the broker failed while an event was being sent.
-    remedy: >-
-      Check the broker's log. If the message keeps repeating after the broker has recovered, restart the controller.
+    steps:
+      - repair: >-
+          Check the broker's log. If the message keeps repeating after the broker has recovered, restart the
+          controller.
+      - confirm: Confirm that new events reach the broker.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/amqp_logger.go:149","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).connect","level":"error","msg":"amqp connection failed after exponential backoff: dial tcp 127.0.0.1:5672: connect: connection refused","time":"2026-11-22T19:43:15.356Z"}'
@@ -235,14 +247,14 @@ signatures:
       - id: broker-down
         cause: The broker is down, or its address is wrong.
         check: read the end of the error.
-        if: {not-text: [service bus], state: connect-fails}
+        if: {not-text: [service bus, error declaring queue, error getting amqp channel], state: connect-fails}
       - cause: The Service Bus `connectionString`, `topic` or `queue` is invalid.
         if: {text: [service bus]}
       - cause: The broker credentials are wrong.
         confirmed-by: [username or password not allowed]
       - cause: The queue already exists with different properties.
         check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
-        if: {text: [error declaring queue]}
+        if: {text: [error declaring queue, PRECONDITION_FAILED]}
         confirmed-by: [PRECONDITION_FAILED]
       - {id: refused, if: {text: [connection refused]}}
       - {id: password-logged, if: {text: [unable to dial amqp server at …@]}}
@@ -272,7 +284,9 @@ signatures:
     texts:
       - failed to output event # controller/events/formatter.go
       - failed to output event of type %s # controller/events/formatter.go
-    capture: [error]
+    capture:
+      error: error
+      dir: {field: error, regex: '(?:write|open) (/\S+)/[^/\s]+: '}
     harmless:
       - {stop: 30s}
     meaning: >-
@@ -281,18 +295,23 @@ signatures:
       - cause: The disk is full. Old event files are kept indefinitely unless `maxbackups` is set.
         check: run `ls -lh` on the directory configured under `events`.
         confirmed-by: [no space left on device]
+        if: {not-text: [failed to output event of type]}
       - id: queue-full
         cause: The handler's buffer is full because the broker is unreachable or slow (see `event-queue-full`).
         if: {text: [queue full]}
-      - cause: The controller could not format the event, which is an OpenZiti bug.
+      - id: not-formatted
+        cause: The controller could not format the event, which is an OpenZiti bug.
         if: {text: [failed to output event of type]}
     steps:
-      - check: Check the free space in the event directory.
-        command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
-        run-on: the controller's host, in the directory set in `events`
-        for: not queue-full
+      - check: Check the free space in the directory set in `events`.
+        command: df -h {dir|the directory}; ls -lh {dir|the directory}
+        run-on: the controller's host
+        for: not queue-full or not-formatted
       - repair: >-
           If events go to a file, make it writable, free up space and set its handler's `maxbackups` under `events`.
           Otherwise, check the broker.
         warning: archive old event files before deleting them. They may be your only usage records.
+        for: not not-formatted
+      - repair: Report the message to OpenZiti, with its `error` field and the version.
+        for: not-formatted
     see-also: The network is unaffected.

@@ -72,9 +72,11 @@ signatures:
     causes:
       - A renewal was still writing the files, in which case a successful reload follows.
       - The file in the error is truncated or unreadable.
-    remedy: >-
-      Fix the files and check that the key matches the certificate, which loading does not verify. Then restart the
-      process, unless it has since logged `reloading identity configuration` with no error after it.
+    steps:
+      - repair: >-
+          Fix the files and check that the key matches the certificate, which loading does not verify. Then restart
+          the process, unless it has since logged `reloading identity configuration` with no error after it.
+      - confirm: Confirm that the next reload or restart logs no such error.
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: no certificate found","time":"2026-11-22T20:04:17.355Z"}'
@@ -143,7 +145,7 @@ signatures:
       - {msg: error loading ziti router config}
       - {frames: {regex: 'ziti/run\.\(\*RouterAction\)|ziti/router\.run'}}
     capture:
-      path: [{field: error, regex: 'open (\S+):'}, {field: msg, regex: 'open (\S+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}]
+      path: [{field: error, regex: '(?:open|\(read) (\S+):'}, {field: msg, regex: '(?:open|\(read) (\S+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}, {field: msg, regex: 'no file found at \[([^\]]+)\]'}]
     meaning: A file under `identity` or `edge.enrollment.signingCert` is missing or cannot be opened.
     causes:
       - cause: The path is wrong, or is relative to a different working directory.

@@ -55,6 +55,7 @@ signatures:
         warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first
           with `ziti agent controller snapshot-db`.
+      - confirm: Confirm that the controller logs no further panic.
 
   - id: forwarded-error-unreadable
     title: Controller could not decode an error from the leader
@@ -263,7 +264,7 @@ signatures:
       An OpenZiti bug caused a panic or a fatal error. The process exits, unless the panic occurred in an API request or
       a worker that recovers from it.
     steps:
-      - check: Check whether the process is still running. For a router, replace `controller` with `router`.
+      - check: Check whether the process is still running.
         command: '@status ziti-controller'
         run-on: the affected host
         for: stopped
@@ -323,6 +324,7 @@ signatures:
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+      - confirm: Confirm that a new change appears on this member and on the others.
     samples:
       match:
         - '{"error":"database not open","level":"error","msg":"failed to set index after restore","time":"2026-11-22T19:35:05.123Z"}'
@@ -333,8 +335,8 @@ signatures:
     severity: warning
     program: controller
     texts:
-      - failed to close backup database file %s # controller/network/network.go, older releases
-    meaning: The backup in the message may be incomplete.
+      - {text: 'failed to close backup database file %s', values: [path]} # controller/network/network.go, older releases
+    meaning: The backup {path|in the message} may be incomplete.
     steps:
       - repair: Resolve the problem in the `error` field, such as a full disk.
         run-on: the controller's host
