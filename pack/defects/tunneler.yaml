@@ -300,7 +300,7 @@ signatures:
     bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
     meaning: The command looks up its flags in the wrong place, and crashes with any identity.
     steps:
-      - prevent: Upgrade the `ziti` binary to 0.27.3 or later.
+      - repair: Upgrade the `ziti` binary to 0.27.3 or later.
 
   - id: defect-ziti-972-2
     same-as: defect-ziti-972

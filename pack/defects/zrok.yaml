@@ -27,7 +27,7 @@ signatures:
     bug: {issue: openziti/zrok#1229, fixed: [2.0.3], conclusive: false}
     meaning: Every `zrok` command crashes at startup, before doing any work.
     steps:
-      - prevent: Upgrade to zrok 2.0.3 or later.
+      - repair: Upgrade to zrok 2.0.3 or later.
 
   - id: defect-zrok-1032
     title: zrok access public panics without an oauth section
@@ -41,7 +41,7 @@ signatures:
     bug: {issue: openziti/zrok#1032, fixed: [1.1.2], since: '1.1.0'}
     meaning: The frontend dereferences a nil pointer when its config omits `oauth`.
     steps:
-      - prevent: Upgrade to zrok 1.1.2 or later.
+      - repair: Upgrade to zrok 1.1.2 or later.
 
   - id: defect-zrok-740
     title: zrok share reserved panics without a share token
@@ -67,7 +67,7 @@ signatures:
     bug: {issue: openziti/zrok#383, fixed: [0.4.4]}
     meaning: '`zrok status` and other commands fail on a host where zrok has never been used.'
     steps:
-      - prevent: Upgrade to zrok 0.4.4 or later.
+      - repair: Upgrade to zrok 0.4.4 or later.
 
   - id: defect-zrok-244
     title: zrok enable panics before saving the environment

@@ -390,14 +390,25 @@ signatures:
       - cause: The host is out of file descriptors or memory.
         check: compare `/proc/PID/limits` with `ls /proc/PID/fd | wc -l`, and run `free -m`.
       - {id: too-many-open, if: {text: [too many open files]}}
+      - id: client-side
+        cause: The connection that failed was the one to the client, through the edge router.
+        if: {text: [ziti_accept, ziti_write, ziti write error, failed to bridge ziti connection]}
+      - id: no-socket
+        cause: The tunneler could not set up a socket, so it never contacted the server.
+        if: {text: [failed to create io context]}
     steps:
       - prevent: Raise the tunneler's open file limit, which is `LimitNOFILE` in a systemd unit.
         for: too-many-open
       - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         run-on: the hosting tunneler's host
-        for: connect-fails
+        for: [connect-fails, not client-side or no-socket]
       - investigate: If the backend server was reachable, read its log for the same time.
+        for: not client-side or no-socket
+      - investigate: Read the logs of the client and the edge router for the same time.
+        for: client-side
+      - investigate: Read the tunneler's preceding message, which gives the reason.
+        for: no-socket
 
   - id: host-dial-data-invalid
     title: Hosting tunneler cannot parse a dial's app data

@@ -29,7 +29,8 @@ signatures:
       - {id: wintun, if: {text: [wintun, Failed to create adapter]}}
       - {id: utun-device, if: {text: [utun device]}}
       - {id: not-privileged, confirmed-by: [failed to open tun device]}
-      - {id: other-error, if: {not-text: [failed to open tun device, utun device, wintun, adapter]}}
+      - id: other-error
+        if: {not-text: [failed to open tun device, utun device, wintun, adapter, start session, set IP address]}
     steps:
       - repair: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
         run-on: the client
@@ -122,7 +123,15 @@ signatures:
           The tunneler set its nameserver, but could not read systemd-resolved's domains to choose its routing domain.
         headline: Tunneler cannot set its routing domain in systemd-resolved
         if: {text: [DBus message, systemd-resolved domain]}
+      - id: no-bus
+        if: {text: [Could not connect to system DBus]}
+      - cause: Nothing is listening on the system D-Bus socket.
+        if: {text: ['system DBus: No such file', 'system DBus: Connection refused']}
+      - {id: no-interface, if: {text: [Could not find interface index]}}
     steps:
+      - repair: Start D-Bus, or give the tunneler access to /run/dbus/system_bus_socket.
+        run-on: the client (Linux package)
+        for: no-bus
       - repair: Run the service as root by adding `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
@@ -137,17 +146,17 @@ signatures:
         command: sudo systemctl edit ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
-        for: not refused or domains-unread
+        for: not refused or domains-unread or no-bus or no-interface
         risky: true
       - repair: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
         command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
         run-on: the client (Linux package)
-        for: [polkit-rule-missing, not domains-unread]
+        for: [polkit-rule-missing, not domains-unread or no-bus or no-interface]
         risky: true
       - repair: With a newer polkit, install the JavaScript rule.
         command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
         run-on: the client (Linux package)
-        for: [polkit-rule-missing, not domains-unread]
+        for: [polkit-rule-missing, not domains-unread or no-bus or no-interface]
         risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
@@ -223,12 +232,16 @@ signatures:
         - {field: msg, regex: 'first resolver: (\d+(?:\.\d+){3})'}
     meaning: The tunneler's nameserver is not registered, so intercepted hostnames do not resolve on this host.
     causes:
-      - cause: The tunneler is not using systemd-resolved, and its user cannot write the file.
+      - id: not-writable
+        cause: The tunneler is not using systemd-resolved, and its user cannot write the file.
         check: run `ls -l /etc/resolv.conf`.
         confirmed-by: ['cmd{sed', Permission denied, run as 'root']
-      - cause: Reading or writing the file failed.
+      - cause: Writing the file failed.
         check: run `df -h /etc`.
-        if: {text: [EOF received, Backup location]}
+        if: {text: [while writing file]}
+      - cause: Reading or writing the file failed, and the tunneler exited.
+        check: run `df -h /etc`.
+        if: {text: [while appending, while restoring file, file stream operation, Backup location, error allocating]}
       - {id: backup-location, if: {text: [Backup location, while restoring file]}}
     steps:
       - repair: If the failed write damaged /etc/resolv.conf, restore it from /etc/resolv.conf.bkp.
@@ -242,14 +255,16 @@ signatures:
         warning: >-
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
+        for: not-writable
       - repair: >-
           To have DNS configured automatically instead, make systemd-resolved the host's resolver, and restart the
           tunneler.
         run-on: the client
-        warning: running as root gives the tunneler full privileges on the host.
+        warning: running as root also works, but gives the tunneler full privileges on the host.
+        for: not-writable
       - prevent: Keep systemd-resolved enabled, so that the tunneler does not need to edit /etc/resolv.conf.
         run-on: the client
-        for: resolved
+        for: [resolved, any]
     samples:
       match:
         - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
@@ -475,7 +490,7 @@ signatures:
     meaning: >-
       A route may be missing or left behind. Without a route, intercepted traffic may bypass the tunneler, or a
       controller or router inside an intercepted range may be unreachable. If `cmd{…}` shows `resolvectl`,
-      `systemd-resolve` or `busctl`, the failure concerns DNS instead.
+      `resolvconf`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.
     causes:
       - cause: The host was offline.
       - id: route-spec
@@ -484,14 +499,24 @@ signatures:
       - cause: Another VPN client controls the routes.
         check: run `ip route`, or `route print` on Windows.
       - cause: The tunneler lacks `NET_ADMIN`.
+        if: {only-for: [linux], not-text: [tap, exclusion route, forward table, route spec]}
       - cause: The route already exists.
         check: >-
           `RTNETLINK answers: File exists` comes just before. A trailing `File exists` in this message is stale and
           proves nothing.
-        if: {not-text: [failed to delete route, route cleanup, route spec]}
+        if: {not-text: [failed to add route, failed to delete route, route cleanup, route spec]}
       - cause: The `ip` command failed for another reason.
         check: read its output just before this message, such as `Invalid prefix for given prefix length`.
+        if: {only-for: [linux], not-text: [tap, exclusion route, forward table, route spec]}
+      - id: dns-command
+        cause: The command that failed configures DNS.
+        headline: Tunneler's command to configure DNS failed
+        if: {text: [resolvectl, systemd-resolve, busctl, resolvconf]}
     steps:
+      - repair: >-
+          If intercepted hostnames do not resolve, fix the error that the command printed just before this message, and
+          restart the tunneler.
+        for: dns-command
       - repair: >-
           If the address is in a service's intercept config, add an IPv4 address or a hostname for Windows clients.
         for: route-spec
@@ -516,15 +541,19 @@ signatures:
       - route updates failed %s/%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.22.0
     meaning: The tunneler passes routes to `ip` in a temporary file. Without it, traffic may bypass the tunneler.
     causes:
-      - cause: /tmp is full, missing or read-only.
+      - id: tmp-unusable
+        cause: /tmp is full, missing or read-only.
         check: run `df -h /tmp; ls -ld /tmp` where the tunneler runs.
+        confirmed-by: [read-only file system, no space left, no such file]
     steps:
       - repair: Make /tmp writable and free space in it. In a read-only container, mount a tmpfs there.
         run-on: the client
+        for: tmp-unusable
       - repair: Restart the tunneler to add the missing routes.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        for: tmp-unusable
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-edge-tunnel:tun.c:135 process_routes_updates() failed to create temp file for route updates -30/read-only file system'
@@ -553,8 +582,8 @@ signatures:
       - check: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
         command: printf '%04x %04x\n' {len1} {len2}
       - repair: >-
-          Install or build a tunneler for this CPU's byte order, which `lscpu` shows. In ziti-edge-tunnel 0.20.7 and
-          later, the build detects it from the compiler.
+          If the lengths are byte-swapped, install or build a tunneler for this CPU's byte order, which `lscpu` shows.
+          In ziti-edge-tunnel 0.20.7 and later, the build detects it from the compiler.
         for: byte-swapped
     see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 

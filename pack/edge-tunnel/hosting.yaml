@@ -9,19 +9,19 @@ signatures:
     program: edge-tunnel
     operation: host a service
     texts:
-      - {text: 'unable to host service %s: %s', quote: bind-failed} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - {text: 'not authorized to Bind service[%s]', quote: bind-failed} # ziti-sdk-c/library/bind.c, from 0.33.0
-      - service[%s] is not available # ziti-sdk-c/library/bind.c, from 1.4.4
-      - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
+      - {text: 'unable to host service %s: %s', quote: bind-failed, values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - {text: 'not authorized to Bind service[%s]', quote: bind-failed, values: [service]} # ziti-sdk-c/library/bind.c, from 0.33.0
+      - {text: 'service[%s] is not available', values: [service]} # ziti-sdk-c/library/bind.c, from 1.4.4
+      - {text: 'hosted_service[%s] incoming connection failed: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
-      - 'incoming connection to service[%s] failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
+      - {text: 'incoming connection to service[%s] failed: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, reason]
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
     meaning: Clients cannot reach the service through this tunneler.
     causes:
       - cause: The identity has no Bind access, or the service was deleted.
-        check: run `ziti edge policy-advisor services <service> -q`.
+        check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [not available, not authorized to Bind]}
       - cause: The tunneler had just lost its API session.
         if: {text: [not authorized, invalid state], not-text: [to Bind]}
@@ -59,7 +59,12 @@ signatures:
       - 'failed to get session for service[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
       - failed to get service[%s] details, scheduling re-try # ziti-sdk-c/library/bind.c, from 0.33.0
       - 'failed to list routers: %s' # ziti-sdk-c/library/bind.c, from 1.1.3
-    capture: [ctx, connId, service, code]
+    capture:
+      ctx: ctx
+      connId: connId
+      service: service
+      code: code
+      bound: {field: text, regex: 'server\[[\d.]+\]\((.+?)\) (?:failed|bind) '}
     harmless-note: >-
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
@@ -68,11 +73,11 @@ signatures:
     resolved-meaning: A request for the service's Bind session, details or edge routers failed.
     causes:
       - cause: Bind access was revoked, or the API session ended.
-        check: run `ziti edge policy-advisor services <service> -q`.
+        check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [NOT_FOUND, UNAUTHORIZED]}
       - id: no-edge-routers
         cause: The identity and service have no online edge router in common.
-        check: run `ziti edge policy-advisor services <service> -q`.
+        check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: controller-unavailable
         cause: The controller is not responding.
@@ -85,9 +90,9 @@ signatures:
       - repair: Start the controller, or restore this host's connection to it.
         for: controller-unavailable
       - check: Check whether the automatic retry has created a terminator.
-        command: ziti edge list terminators 'service.name="{service}"'
+        command: ziti edge list terminators 'service.name="{service,bound}"'
       - check: If it has none, check the identity's Bind access and online routers.
-        command: ziti edge policy-advisor services {service} -q
+        command: ziti edge policy-advisor services {service,bound} -q
         for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If the log also shows `unable to host service`, fix the missing access. Hosting resumes only when the
@@ -103,7 +108,12 @@ signatures:
       - {text: 'bind request rejected on router[%s]: ct[%s] %s', quote: bind-failed} # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'bind request failed on router[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'binding failed: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
-    capture: [ctx, connId, service, router]
+    capture:
+      ctx: ctx
+      connId: connId
+      service: service
+      router: router
+      bound: {field: text, regex: 'server\[[\d.]+\]\((.+?)\) (?:failed|bind) '}
     harmless-note: This is expected around router and controller restarts.
     retried: {limit: 10m, subject: [service], success: [client-reached-router]}
     meaning: The service is not hosted through this router.
@@ -111,20 +121,20 @@ signatures:
     causes:
       - cause: The router is disconnected from the controller or out of sync with it.
         check: read the router's error, and run `ziti edge list edge-routers`.
-      - cause: The identity's Bind access changed.
-        check: run `ziti edge policy-advisor services <service> -q`.
+      - cause: The Bind session is no longer valid, as happens when the identity's Bind access changes.
+        check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [invalid session, no policies provide access]}
       - cause: The router connection dropped, which also logs `disconnected from edge router`.
     steps:
       - check: Check that the service has terminators on other routers.
-        command: ziti edge list terminators 'service.name="{service}"'
+        command: ziti edge list terminators 'service.name="{service,bound}"'
       - repair: Wait 30 seconds for the automatic retry.
         for: just-began
       - investigate: If one router keeps rejecting the bind, check its connection to the controllers.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
       - check: If every router rejects it, check that the identity still has Bind access.
-        command: ziti edge policy-advisor services {service} -q
+        command: ziti edge policy-advisor services {service,bound} -q
         for: no-service-policy
     see-also: >-
       Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
@@ -144,7 +154,7 @@ signatures:
       - {text: 'hosted_service[%s], client[%s]: uv_tcp_connect failed: %s', quote: backend-unreachable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - {text: 'hosted_service[%s], client[%s]: uv_udp_connect failed: %s', quote: backend-unreachable} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'proxy connect failed: %s (e=%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - 'connect hosted service %s to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
+      - {text: 'connect hosted service %s to %s failed: %s', values: [service, endpoint]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
     capture:
       service: [service, {field: msg, regex: 'hosted_service\[([^\]]+)\]'}]
       client: client
@@ -163,10 +173,10 @@ signatures:
         if: {text: [connection timed out, no route to host, host is unreachable], state: connect-fails}
       - id: name-unknown
         cause: The server's hostname did not resolve on the tunneler's host.
-        check: run `getent hosts <name>`.
+        check: run `getent hosts` with the name in the message.
         if: {text: [unknown node or service], state: dns-fails}
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
-        check: run `ziti edge list service configs <service> -j`.
+        check: compare the service's configs with the message.
         after: [write-service-config, dial-config-changed]
       - {id: no-local-port, if: {text: [address not available]}}
       - id: known-error
@@ -185,7 +195,7 @@ signatures:
       - repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
         for: name-unknown
       - check: Test the connection to the backend server.
-        command: '@test-port {.address} {.port}'
+        command: '@test-port {.address,.host} {.port}'
         run-on: the affected host
         for: [not name-unknown or no-local-port, connect-fails]
       - repair: If that fails, start the server or open the firewall.
@@ -194,7 +204,7 @@ signatures:
       - check: >-
           If another host of the service works, compare the address to which the server's name resolves on both, and the
           firewall rules on their paths to it.
-        command: getent hosts {.address}
+        command: getent hosts {.address,.host}
         run-on: the affected host
         for: not server-down or local-error or no-local-port
       - repair: >-
@@ -221,7 +231,7 @@ signatures:
     meaning: The DNS lookup failed on the hosting side, so the dial was rejected.
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.
-        check: run `getent hosts <name>`.
+        check: run `getent hosts` with the name in the message.
         if: {state: dns-fails}
       - cause: The host's DNS server is not responding.
         if: {state: dns-fails}
@@ -257,7 +267,7 @@ signatures:
       The hosting tunneler rejected the dial because of its destination address, port, protocol or source address.
     causes:
       - cause: The intercept config covers more than the host config allows.
-        check: run `ziti edge list service configs <service> -j`.
+        check: compare the service's configs with the message.
       - id: client-didnt-send
         cause: >-
           The host config forwards the client's destination, but an SDK application or old tunneler did not send one.
@@ -334,25 +344,27 @@ signatures:
       - listen_opts for service[%s] specifies 'identity' and 'bind_using_edge_identity'; ignoring 'identity' # ziti-sdk-c/library/connect.c, older releases
       - hosted_service[%s] failed to parse allowed_address '%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - hosted_service[%s] failed to parse allowed_source_address '%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-      - invalid protocol %s in server config for service %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
+      - {text: 'invalid protocol %s in server config for service %s', values: [_, service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - listen options specifies both 'identity=%s' and 'bindUsingEdgeIdentity=true' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - unexpected cfg_type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - unsupported terminator precedence '%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s] client[%s] unsupported protocol %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
-      - 'cannot host service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
-      - 'unexpected protocol id %s for service %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - {text: 'cannot host service %s: %s', values: [service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
+      - {text: 'unexpected protocol id %s for service %s', values: [_, service]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
     capture: [service]
     meaning: >-
       Depending on the setting, the tunneler ignores it, drops the affected connections or does not host the service.
     causes:
       - cause: A `forward…` option is enabled with an empty allow list.
-        check: run `ziti edge list service configs <service> -j`.
+        check: compare the service's configs with the message.
         if: {text: [zero-length]}
       - cause: A hostname is used where an IP address or range is required.
-        confirmed-by: [cannot use hostname]
+        if: {text: [cannot use hostname]}
       - cause: A proxy is configured for a UDP service.
         if: {text: [cannot use proxy for udp]}
       - {id: forward-port, if: {text: [forwardPort]}}
+      - cause: The port is missing or not positive.
+        if: {text: [invalid port]}
     steps:
       - check: Review the service's configs.
         command: ziti edge list service configs {service} -j

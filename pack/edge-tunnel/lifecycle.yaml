@@ -83,9 +83,9 @@ signatures:
     resolved-meaning: The tunneler did not intercept or host the service until it regained access.
     causes:
       - cause: A policy or role attribute changed.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+        check: run `ziti edge policy-advisor identities <identity> -q`, and look for the service.
       - cause: The service was deleted.
-        check: run `ziti edge list services 'name="<service>"'`.
+        check: look for it in `ziti edge list services 'limit none'`.
       - cause: The identity was disabled or the tunneler is stopping, if all services disappear together.
     steps:
       - check: If the identity should have access, run the policy advisor.

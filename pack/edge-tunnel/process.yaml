@@ -20,7 +20,7 @@ signatures:
       traffic does not use these sockets.
     causes:
       - cause: An earlier run as root or another user left the directory behind.
-        check: run `ls -ld {folder}`.
+        check: run `ls -ld` on the path in the message.
         if: {not-text: [is not a directory]}
         confirmed-by: [Operation not permitted]
       - id: not-directory
@@ -50,7 +50,7 @@ signatures:
     texts:
       - local '%s' group not found. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
       - One or more socket servers did not properly start. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
-      - 'Cannot create socket directory ''%s'': %s (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
+      - {text: 'Cannot create socket directory ''%s'': %s (%s)', values: [directory]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
       - failed to open IPC socket op=[%s] err=%s[%s] # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/include/instance-config.h, from 0.17.7
       - 'failed setting effective group to ''ziti'': %s (errno=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
       - 'please create the ''%s'' group by running these commands:' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
@@ -64,27 +64,51 @@ signatures:
       The desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to the tunneler. Service
       traffic does not use these sockets.
     causes:
-      - cause: The `ziti` group does not exist.
+      - id: no-group
+        cause: The `ziti` group does not exist.
         check: run `getent group ziti`.
         confirmed-by: [group not found, please create the, can then be added, groupadd, usermod, dseditgroup, dscl]
-      - cause: The tunneler is not running as root or as its service user.
+        if: {not-text: [effective group, socket directory, IPC socket op]}
+      - id: wrong-user
+        cause: The tunneler is not running as root or as its service user.
+        confirmed-by: [failed setting effective group]
       - cause: On Windows, another tunneler process already owns the named pipe.
         if: {platform: windows}
+      - id: no-directory
+        cause: The tunneler could not create the directory for its sockets.
+        if: {text: [Cannot create socket directory]}
+      - {id: group-exists, if: {text: [effective group, socket directory, IPC socket op]}}
+      - {id: macos-group, if: {text: [dseditgroup, dscl]}}
     steps:
+      - repair: Create the group, then restart the tunneler.
+        command: sudo dseditgroup -o create ziti
+        run-on: the client
+        for: macos-group
+      - repair: Stop this process, and start the tunneler as a service or with `sudo`.
+        run-on: the client
+        for: wrong-user
+        risky: true
+      - repair: Make the parent of {directory|the socket directory} writable for the tunneler, then restart the tunneler.
+        run-on: the client
+        for: no-directory
       - check: Check that the `ziti` group exists.
         command: getent group ziti
         run-on: the client
+        for: not group-exists or macos-group
       - repair: If a second tunneler process is running, stop it.
         run-on: the client
         warning: the other tunneler may be in use, and stopping it drops its connections.
         if: {platform: windows}
+        for: not no-group or wrong-user or no-directory
       - repair: If the group is missing, create it.
         command: sudo groupadd --system ziti
         run-on: the client (Linux)
+        for: not group-exists or macos-group
       - repair: Restart the tunneler service.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        for: not no-directory
 
   - id: tunneler-crashed
     title: Tunneler crashed
@@ -274,14 +298,20 @@ signatures:
       - id: hash-failed
         cause: The client opened the executable, but its crypto library could not compute the hash.
         if: {text: [failed hashing]}
+      - id: windows-call-failed
+        cause: A Windows API call failed, with the error code that ends the message.
+        if: {text: [failed to get cert, failed to get process list]}
     steps:
       - repair: If a service is denied, upgrade the client, and report the error if it persists.
-        for: hash-failed
+        for: hash-failed or windows-call-failed
       - check: Look up the path in the process posture check.
         command: ziti edge list posture-checks 'limit none' -j
+        for: not windows-call-failed
       - repair: If a service is denied, install the executable at that path or give the client's user read access to it.
+        for: not windows-call-failed
       - repair: If the path is wrong for every device, correct the posture check.
         warning: devices that pass with the old path lose access to every service that requires this check.
+        for: not windows-call-failed
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-sdk:posture.c:1105 hash_sha512() failed hashing path[/opt/agent/bin/agent] op[crypto_hash_sha512_final(&sha512, digest)]: -1'
@@ -386,16 +416,19 @@ signatures:
     program: edge-tunnel
     operation: load an identity
     texts:
-      - 'ERROR: identity directory ''%s'' is not readable or executable (listable)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
+      - {text: 'ERROR: identity directory ''%s'' is not readable or executable (listable)', values: [directory]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: [directory]
     meaning: The package's startup script exited because the directory is missing or the `ziti` user cannot list it.
+    causes:
+      - {id: default-directory, if: {text: [opt/openziti/etc/identities]}}
     steps:
       - repair: Restore the package's ownership and permissions. The service then starts automatically.
         command: sudo sh -c 'mkdir -p /opt/openziti/etc/identities && cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
         run-on: the client (Linux package)
         risky: true
-        for: any
-      - repair: If `ZITI_IDENTITY_DIR` names a different directory, create it or give the `ziti` user access to it.
+        for: default-directory
+      - repair: Create {directory|the directory in `ZITI_IDENTITY_DIR`}, or give the `ziti` user access to it.
+        for: not default-directory
     samples:
       match:
         - '{"level":"error","msg":"ERROR: identity directory ''/opt/openziti/etc/identities'' is not readable or executable (listable)"}'
@@ -422,6 +455,7 @@ signatures:
     steps:
       - repair: Set `--dns-ip-range` (`ZITI_DNS_IP_RANGE` in the Linux package) to a range such as 100.64.0.1/10.
         for: invalid-ip-range
-      - check: Review the usage help and correct the option named in the error.
+      - check: Review the usage help and correct the option named in the error. Append a subcommand to see its options.
         command: '@tunneler help'
         run-on: the client
+      - confirm: Run the command again, and confirm that it accepts its options.

@@ -11,8 +11,10 @@ signatures:
       - sudo /opt/openziti/etc/controller/bootstrap.bash # dist/dist-packages/linux/openziti-controller/bootstrap.bash
       - sudo /opt/openziti/etc/router/bootstrap.bash # dist/dist-packages/linux/openziti-router/bootstrap.bash
       - Bootstrap exited with code %s. # dist/dist-packages/linux/openziti-controller/postinstall.bash
+    capture:
+      answers: {field: msg, regex: 'bootstrap\.bash (/\S*/tmp\.\w+)$'}
     meaning: >-
-      The package is installed, but its config and certificates are incomplete. The script printed the path to its
+      The package is installed, but its config and certificates may be incomplete. The script printed the path to its
       saved answers and a command to resume.
     causes:
       - cause: An answer was missing or invalid.
@@ -20,15 +22,24 @@ signatures:
       - cause: The router has no enrollment JWT, or the controller is unreachable.
         check: read the enrollment error in the terminal.
         if: {not-text: [etc/controller/bootstrap.bash]}
+      - {id: controller, if: {text: [etc/controller/bootstrap.bash]}}
+      - {id: maybe-router, if: {text: [etc/router/bootstrap.bash, Bootstrap exited]}}
     steps:
       - check: Find the error before `Something went wrong.` in the terminal. The `Output` file does not contain it.
       - repair: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
           `controller`. The script keeps an existing config.yml, so correct a wrong address there too.
-        command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
+        command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {answers|the answers file}
         run-on: the host
+        for: not controller
+      - repair: >-
+          Fix the error and rerun the controller's script with the saved answers. The script keeps an existing
+          config.yml, so correct a wrong address there too.
+        command: sudo DEBUG=1 /opt/openziti/etc/controller/bootstrap.bash {answers|the answers file}
+        run-on: the host
+        for: not maybe-router
       - repair: Delete the answers file once the bootstrap succeeds.
-        command: sudo rm {.answers|the answers file}
+        command: sudo rm {answers|the answers file}
         run-on: the host
         warning: >-
           the answers file and `DEBUG=1` output can contain the admin password or the router's JWT, so do not share

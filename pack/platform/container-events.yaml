@@ -17,7 +17,7 @@ signatures:
       connections dropped.
     causes:
       - cause: The container's memory limit is too low.
-        check: run `docker inspect <container> | grep '"Memory"'`.
+        check: see its limit in `docker stats --no-stream`.
       - cause: The process is leaking memory.
         check: track `docker stats --no-stream` over several days.
     steps:
@@ -28,6 +28,9 @@ signatures:
         command: docker compose up -d
         run-on: the host, in the Compose file's directory
         warning: recreating the container drops its connections and deletes any data that is not in a volume.
+      - confirm: Confirm that the container stays up.
+        command: docker ps -a
+        run-on: the host
 
   - id: container-killed
     title: Container was killed with SIGKILL (exit code 137)
@@ -40,6 +43,8 @@ signatures:
     harmless:
       - {stop: 15s}
       - {after: [container-told-to-end, container-killed-for-memory], within: 15s}
+    capture:
+      container: {field: msg, regex: '[ (]name=([\w.-]+)'}
     meaning: The process was terminated externally, with no chance to shut down cleanly.
     causes:
       - cause: The host ran out of memory.
@@ -48,7 +53,7 @@ signatures:
         check: a `container kill` event comes just before.
     steps:
       - investigate: Read the end of the container's log.
-        command: docker logs --tail 50 {.container}
+        command: docker logs --tail 50 {container}
         run-on: the host
       - confirm: Confirm that the container is running again.
         command: docker ps -a
@@ -84,10 +89,15 @@ signatures:
     harmless:
       - {stop: 15s}
       - {after: [container-told-to-end], within: 15s}
+    capture:
+      container: {field: msg, regex: '[ (]name=([\w.-]+)'}
     meaning: Exit code 1 indicates a fatal error, and 2 a crash.
     causes:
       - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
       - investigate: Read the end of the container's log.
-        command: docker logs --tail 50 {.container}
+        command: docker logs --tail 50 {container}
+        run-on: the host
+      - confirm: Confirm that the container stays up.
+        command: docker ps -a
         run-on: the host

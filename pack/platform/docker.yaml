@@ -101,6 +101,8 @@ signatures:
       - failed to bind host port for %s # dockerd 28
       - failed to bind port %s/tcp # dockerd 27
       - 'Error starting userland proxy: listen tcp4 %s: bind: address already in use' # dockerd
+    capture:
+      port: {field: msg, regex: '(?:Bind for|port for|bind port|listen tcp4) (?:\[[^\]]*\]|[\d.]+|::):(\d+)'}
     meaning: Docker could not bind the port on the host, so the container did not start.
     causes:
       - cause: Another container has the port.
@@ -108,18 +110,22 @@ signatures:
         if: {text: [port is already allocated]}
       - id: address-already-in
         cause: A host process has the port, such as a package-installed controller or router.
-        check: run `sudo ss -ltnp 'sport = :<port>'`.
+        check: run `sudo ss -ltnp`.
         if: {text: [address already in use]}
+      - id: no-address
+        cause: The port is published on an address that this host does not have.
+        headline: Container's port is published on an address that the host does not have
+        if: {text: [cannot assign requested address]}
     steps:
       - check: Find the container or process using the port.
-        command: 'docker ps; @show-port {.port}'
+        command: 'docker ps; @show-port {port}'
         run-on: the container host
-        for: any
+        for: [any, not no-address]
       - repair: If it is a leftover container, stop it.
         command: docker stop {.container}
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
-        for: not address-already-in
+        for: not address-already-in or no-address
       - repair: If it is a leftover host process, stop and disable its service.
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
@@ -131,7 +137,10 @@ signatures:
         run-on: the container host
         warning: >-
           change the port only before the first startup; existing routers and clients would keep dialing the old one.
-        for: any
+        for: [any, not no-address]
+      - repair: Correct or remove the host address in the container's `ports` or `-p` option, and start the container.
+        run-on: the container host
+        for: no-address
 
   - id: container-volume-not-writable
     title: 'Container cannot write to its volume: permission denied'
@@ -191,6 +200,8 @@ signatures:
     program: deployment
     texts:
       - Are you trying to mount a directory onto a file (or vice-versa) # dockerd 27
+    capture:
+      host-path: {field: msg, regex: 'mounting \\*"(?:/host_mnt)?(/[^"\\]+)\\*" to rootfs'}
     meaning: >-
       One side of a bind mount is a directory and the other is a file. Docker creates an empty directory if the host
       path is missing.
@@ -199,7 +210,7 @@ signatures:
         check: run `ls -ld` on the path in the error.
     steps:
       - repair: If the host path is an empty directory, remove it.
-        command: sudo rmdir {.path|the host path in the message}
+        command: sudo rmdir {host-path|the host path in the message}
         run-on: the container host
       - repair: Put the correct file at that path and start the container.
         command: docker compose up -d
@@ -235,7 +246,7 @@ signatures:
     severity: critical
     program: deployment
     texts:
-      - 'dependency failed to start: container %s is unhealthy' # docker compose 2.32
+      - {text: 'dependency failed to start: container %s is unhealthy', values: [container]} # docker compose 2.32
     meaning: >-
       A container did not pass its health check (`ziti agent stats` for a controller or router) in time, so the
       containers that depend on it did not start.
@@ -260,7 +271,7 @@ signatures:
     symptom: true
     program: deployment
     texts:
-      - 'service "%s" didn''t complete successfully: exit %s' # docker compose 2.32
+      - {text: 'service "%s" didn''t complete successfully: exit %s', values: [service]} # docker compose 2.32
     meaning: >-
       A setup step, such as setting volume ownership, exited with an error, so the remaining containers did not start.
     causes:
@@ -291,6 +302,7 @@ signatures:
       - cause: The Docker service is stopped.
         check: run `systemctl status docker`.
         if: {not-text: [permission denied]}
+      - {id: denied, if: {text: [permission denied]}}
     steps:
       - repair: Retry with `sudo`.
         command: sudo docker ps
@@ -298,6 +310,7 @@ signatures:
       - repair: If the daemon is not running, start it.
         command: sudo systemctl start docker
         run-on: the container host
+        for: not denied
 
   - id: container-name-taken
     title: Container name is already in use
@@ -306,24 +319,26 @@ signatures:
     program: deployment
     texts:
       - Conflict. The container name %s is already in use by container # dockerd 27
+    capture:
+      container: {field: msg, regex: 'container name \\?"?/?([\w.-]+)'}
     meaning: A running or stopped container has this name, so Docker did not create the new one.
     causes:
       - cause: The previous container was stopped but not removed.
         check: run `docker ps -a`.
     steps:
       - check: Check the existing container's status.
-        command: docker ps -a --filter name={.name}
+        command: docker ps -a --filter name={container}
         run-on: the container host
       - repair: If it is stopped and you want to keep it, start it.
-        command: docker start {.name}
+        command: docker start {container}
         run-on: the container host
       - check: If you want to replace it, first confirm that its data is in a volume.
-        command: docker inspect {.name} | grep -E '"(Source|Destination)"'
+        command: docker inspect {container} | grep -E '"(Source|Destination)"'
         run-on: the container host
         warning: >-
           if no mount covers the data directory, save it with `docker cp` before removing anything.
       - repair: If its data is in a volume, remove the old container, then start the new one with the same volume.
-        command: docker rm {.name}
+        command: docker rm {container}
         run-on: the container host
         warning: >-
           confirm that the container is your old OpenZiti one. Removing it deletes any data that is not in a volume.
@@ -407,7 +422,7 @@ signatures:
         run-on: the container host
 
   - id: quickstart-containers-failed
-    title: Docker quickstart setup failed
+    title: Quickstart setup failed
     category: deployment
     severity: error
     program: deployment
@@ -418,16 +433,22 @@ signatures:
       - 'ERROR: failed to create access control policies after retries' # quickstart/docker/image/access-control.sh
       - 'ERROR: timed out waiting for https://%s' # quickstart/docker/image/ziti-cli-functions.sh
     meaning: >-
-      The older Docker quickstart could not create the database or the initial policies, or could not create or reach a
+      The older quickstart could not create the database or the initial policies, or could not create or reach a
       router. The network is incomplete.
     causes:
       - cause: The controller is not running or has no leader.
         check: run `docker compose logs ziti-controller`.
+        if: {not-text: [initializing the controller]}
       - cause: A partially initialized volume remains from an earlier attempt.
         check: run `docker volume ls`.
       - cause: The router is not enrolled, or its advertised address is unreachable.
         if: {text: [timed out waiting]}
+      - id: on-host
+        cause: '`ziti controller edge init` failed.'
+        if: {text: [check the logs at]}
     steps:
+      - repair: Fix the error in the log file that the message names, and rerun the quickstart.
+        for: on-host
       - investigate: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
         run-on: the container host

@@ -317,7 +317,8 @@ signatures:
     unless:
       - {frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
     meaning: >-
-      Raft replays the entry at every startup, so the crash will recur. Other members may crash at the same index.
+      Raft replays the entry at every startup, so the crash is likely to recur. Other members may crash at the same
+      index.
     causes:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.

@@ -22,6 +22,7 @@ signatures:
       - cause: The value is not `standalone`, `cluster-init`, `cluster-join` or `cluster-migrate`.
         if: {text: [invalid cluster mode]}
     steps:
+      - repair: If this is a new installation, set `cluster.mode`, rerun the command and skip the remaining steps.
       - repair: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
@@ -31,7 +32,7 @@ signatures:
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n <namespace> exec
           deploy/ziti-controller -c ziti-controller -- cat <file> > copy.db`.
       - repair: >-
-          Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with that file
+          Add `mode: standalone` under `cluster:` for an existing standalone controller, and upgrade with that file
           instead of `--reuse-values`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
@@ -146,7 +147,7 @@ signatures:
       - no matches for kind "Issuer" in version "cert-manager.io/v1" # helm 3
       - no matches for kind "Bundle" in version "trust.cert-manager.io/v1alpha1" # helm 3
     meaning: >-
-      The controller chart needs both to issue its certificates, but their CRDs are missing from the Kubernetes
+      The controller chart needs both to issue its certificates, but a required CRD is missing from the Kubernetes
       cluster. Helm made no changes.
     causes:
       - cause: They were never installed in this cluster.
@@ -218,7 +219,7 @@ signatures:
     steps:
       - repair: Wait for the deployments to become available.
         command: kubectl -n cert-manager wait --for=condition=Available deployment --all --timeout=180s
-      - repair: Rerun the Helm command.
+      - repair: Rerun the Helm command, with `upgrade --install` in place of `install`.
 
   - id: trusted-certificates-not-distributed
     title: Pod is waiting for the ctrl-plane-cas ConfigMap
@@ -282,7 +283,7 @@ signatures:
           `trusted-certificates-not-distributed`.
         command: kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace; kubectl get secret -A | grep edge-signer-secret
       - check: If they match, find out why the certificate is not ready.
-        command: kubectl -n {.namespace} describe certificate ziti-controller-edge-signer-cert
+        command: kubectl -n {.namespace} describe certificate
 
   - id: certificate-secret-not-there
     title: Controller pod is waiting for a certificate secret
@@ -311,6 +312,8 @@ signatures:
         warning: >-
           do not delete secrets to start over. Without `edge-root-secret` or `edge-signer-secret`, enrolled routers
           and clients may stop trusting the controller.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: certificate-issuer-not-usable
     title: cert-manager issuer is not usable

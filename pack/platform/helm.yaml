@@ -50,7 +50,9 @@ signatures:
     steps:
       - check: Find the pod that is not ready and read its events.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} get events --sort-by=.lastTimestamp
-      - repair: Rerun the Helm command once all pods are ready, so that the release is marked as deployed.
+      - repair: >-
+          Rerun the Helm command once all pods are ready, so that the release is marked as deployed. Use `upgrade` in
+          place of `install`.
         warning: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: helm-rolled-back-by-itself
@@ -61,24 +63,33 @@ signatures:
     texts:
       - failed, and has been rolled back due to atomic being set # helm 3.17 pkg/action/upgrade.go:538
       - failed, and has been uninstalled due to atomic being set # helm 3.17 pkg/action/install.go:512
+    capture:
+      helm-release: {field: msg, regex: '\brelease ([\w.-]+) failed, and'}
     meaning: >-
       The release failed, so Helm restored the previous revision or removed the new installation and its
       volume. A rolled-back controller cannot open a database that the newer version has migrated.
     causes:
       - cause: The pods did not become ready before the timeout.
         check: run `kubectl -n <namespace> get events --sort-by=.lastTimestamp | tail -30`.
+        confirmed-by: ['being set: context deadline exceeded', 'being set: timed out waiting']
       - cause: Kubernetes rejected a resource, or a hook failed.
         check: read the rest of the error.
+      - {id: uninstalled, if: {text: [has been uninstalled]}}
     steps:
-      - check: If this was an upgrade, check that the rolled-back controller is running.
+      - check: If the release is a controller, check that it is running after the rollback.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
+        for: not uninstalled
       - repair: >-
           If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
           readiness failure.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        command: helm -n {.namespace} upgrade {helm-release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the volume or the database. See `older-program-on-newer-database`.
+        for: not uninstalled
       - repair: >-
           Otherwise, fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.
+        for: not uninstalled
+      - repair: Fix the error and install again without `--atomic`, so that failed pods remain to inspect.
+        for: uninstalled
 
   - id: helm-name-in-use
     title: Helm release name is already in use
@@ -137,6 +148,8 @@ signatures:
     texts:
       - 'post-upgrade hooks failed: %s' # helm 3.17 pkg/action/upgrade.go:468
       - 'failed post-install: %s' # helm 3.17 pkg/action/install.go:477
+    capture:
+      job: {field: msg, regex: '\bjob ([\w.-]+) failed'}
     meaning: >-
       The release was applied, but a follow-up job failed. In the `ziti-host` chart, that job migrates the identity
       from a secret to a volume.
@@ -152,5 +165,5 @@ signatures:
       - investigate: Find the hook's job.
         command: kubectl -n {.namespace} get jobs,pods
       - investigate: Read the hook job's log.
-        command: kubectl -n {.namespace} logs job/{.job} --all-containers --ignore-errors
-      - repair: Fix the error and rerun the upgrade.
+        command: kubectl -n {.namespace} logs job/{job} --all-containers --ignore-errors
+      - repair: Fix the error and rerun the command. Use `upgrade` in place of `install`.

@@ -45,9 +45,13 @@ signatures:
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
       - investigate: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
-      - repair: Restart the deployment once the cause is fixed, to skip the backoff.
+      - repair: >-
+          Restart the deployment once the cause is fixed, to skip the backoff. For `ziti-edge-tunnel`, replace
+          `deployment` with `daemonset`.
         command: kubectl -n {.namespace} rollout restart deployment {.deployment|the deployment name}
         warning: do not delete the pod's PVC; its data would be lost.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: pod-image-cannot-be-loaded
     title: Pod cannot pull its image (ImagePullBackOff)
@@ -62,9 +66,9 @@ signatures:
     causes:
       - cause: The version in `image.tag` does not exist.
         check: run `kubectl -n <namespace> get pod <pod> -o yaml | grep image:`.
-        if: {text: [not found]}
+        confirmed-by: [not found]
       - cause: The registry is rate-limiting pulls.
-        if: {text: [429, toomanyrequests]}
+        confirmed-by: ['429', toomanyrequests]
       - cause: The node cannot reach the registry.
         confirmed-by: [no such host, i/o timeout]
       - cause: The registry is reached through the `ziti-edge-tunnel` pod that is being replaced.
@@ -79,6 +83,8 @@ signatures:
           If the registry is reachable only through the tunneler, load the image onto the node manually or roll back.
         command: helm -n {.namespace} rollback {.release|the Helm release}
         warning: roll back only the tunneler's release; a rolled-back controller may not open its database.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: pod-killed-for-memory
     title: Pod was OOMKilled
@@ -104,6 +110,8 @@ signatures:
       - prevent: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
+      - confirm: Confirm that the pod's restart count has stopped rising.
+        command: kubectl -n {.namespace} get pods
     see-also: For a Docker container, see `container-killed-for-memory`.
 
   - id: pod-container-terminated
@@ -148,6 +156,8 @@ signatures:
       - repair: >-
           If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
           `secret.existingSecretName`, which disables certificate renewal.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: volume-waits-for-pod
     title: PVC is waiting for its first consumer
@@ -190,6 +200,8 @@ signatures:
           do not force-delete if the node may only be partitioned; two controllers could write to the same database
           and corrupt it.
         risky: true
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
     see-also: See the known bug openziti/helm-charts#357.
 
   - id: pod-finds-no-node
@@ -223,6 +235,8 @@ signatures:
           Free capacity or the host port, restore any missing node, or adjust `resources`, `nodeSelector` or
           `tolerations`.
         warning: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: secret-lacks-a-key
     title: Kubernetes secret is missing a required key
@@ -235,7 +249,7 @@ signatures:
     causes:
       - id: admin-user
         cause: A custom admin secret does not use the keys `admin-user` and `admin-password`.
-        check: run `kubectl -n <namespace> describe secret <name>`.
+        check: list the secret's keys.
         if: {text: [admin-user, admin-password]}
       - cause: A custom router enrollment secret does not use the key `enrollmentJwt`.
         check: list the secret's keys.
@@ -253,6 +267,8 @@ signatures:
       - repair: Add the value, base64-encoded, under the key that the error names.
         command: kubectl -n {.namespace} edit secret {.name}
         for: not admin-user
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: pod-forbidden-by-policy
     title: Pod violates the namespace's PodSecurity policy
@@ -291,13 +307,15 @@ signatures:
     operation: listen on a port
     texts:
       - provided port is already allocated # kubernetes 1.31 portallocator/allocator.go:43
+    capture:
+      port: {field: msg, regex: 'Invalid value: (\d+): provided port'}
     meaning: Another Service uses the port, so the Helm command failed.
     causes:
       - cause: The port belongs to another release, or one that was not fully removed.
-        check: run `kubectl get svc -A | grep <port>`.
+        check: run `kubectl get svc -A`.
     steps:
       - check: Find the Service that uses the port.
-        command: kubectl get svc -A | grep -w {.port}
+        command: kubectl get svc -A | grep -w {port}
       - repair: Choose a different port in the new release's values.
         warning: do not change the Service that clients and routers already use; they would lose connectivity.
 
@@ -320,6 +338,8 @@ signatures:
       - check: Check that a replacement pod is running.
         command: kubectl -n {.namespace} get pods -o wide
       - prevent: Free resources on the node, or reserve them with `resources.requests`.
+      - confirm: Confirm that no more pods are evicted.
+        command: kubectl -n {.namespace} get events --field-selector reason=Evicted
 
   - id: pod-restarted-by-health-check
     title: Container failed its liveness probe
@@ -341,6 +361,8 @@ signatures:
       - cause: The router has not enrolled yet or has exited.
         check: run `kubectl -n <namespace> logs <pod> --previous`.
         if: {text: [no processes found]}
+      - cause: The probe's command did not finish within `timeoutSeconds`.
+        if: {text: [command…timed out]}
     steps:
       - investigate: If the container was restarted, read its previous log.
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
@@ -349,6 +371,8 @@ signatures:
           `resources.limits.cpu`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
+      - confirm: Confirm that the pod's restart count has stopped rising.
+        command: kubectl -n {.namespace} get pods
 
   - id: pod-process-not-running
     title: 'Pod is not ready: its OpenZiti process is not running'
@@ -364,6 +388,8 @@ signatures:
         command: kubectl -n {.namespace} get pod {.pod}
       - check: If it has not, read the log of the container's last run. Omit `--previous` if it has never restarted.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
     samples:
       match: ['{"level":"warning","msg":"Readiness probe failed: Error: no processes found matching filter"}']
 
@@ -381,6 +407,8 @@ signatures:
       - check: Check that the Secret, ConfigMap or claim that the event names exists in the pod's namespace.
         command: kubectl -n {.namespace} get secret,configmap,pvc
       - repair: Create the missing object, or correct its name in the Helm values. Kubernetes retries the mount.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
     samples:
       match: ['{"level":"warning","msg":"MountVolume.SetUp failed for volume \"identity\" : secret \"router-identity\" not found"}']
 
@@ -397,6 +425,8 @@ signatures:
         command: kubectl -n {.namespace} get pod {.pod} -o wide
       - check: Check that the network plugin's pod is running on that node.
         command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
     samples:
       match: ['{"level":"warning","msg":"Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox"}']
 
@@ -433,6 +463,8 @@ signatures:
           If the password is wrong, restore it in the secret, base64-encoded (`printf %s <password> | base64`), and
           restart the pod.
         command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: controller-pod-not-ready-answers
     title: Controller pod is failing its readiness probe
@@ -458,6 +490,8 @@ signatures:
     steps:
       - investigate: Read the end of the controller's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: controller-pod-makes-new-database
     title: Controller pod is initializing a new, empty database
@@ -606,6 +640,8 @@ signatures:
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
       - repair: >-
           If the node has no D-Bus, set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
+      - confirm: Confirm that the pod is running and ready.
+        command: kubectl -n {.namespace} get pods
 
   - id: miniziti-name-not-found
     title: miniziti hostnames do not resolve
@@ -617,21 +653,27 @@ signatures:
       - does not resolve to '%s'. Did you add the record in /etc/hosts? # quickstart/kubernetes/miniziti.bash
       - OS requires a running minikube tunnel for ingresses # quickstart/kubernetes/miniziti.bash
       - traefik service external IP is still pending after %ss # quickstart/kubernetes/miniziti.bash
-    meaning: This host cannot yet resolve the names of the network running in minikube.
+    meaning: This host cannot yet reach the network running in minikube by name.
     causes:
       - cause: The hosts file entry is missing.
-        check: run `getent hosts <name>`.
-      - cause: On macOS or Windows, `minikube tunnel` is not running.
+        check: look for the name in /etc/hosts.
+      - id: no-tunnel
+        cause: '`minikube tunnel` is not running.'
+        headline: miniziti needs a running minikube tunnel
+        if: {text: [requires a running minikube tunnel]}
       - id: no-address
         cause: MetalLB has not assigned Traefik an address.
         check: read the address pools that the script prints next.
         if: {text: [still pending]}
+        headline: miniziti's Traefik service has no external IP
     steps:
       - repair: Fix any MetalLB pod that is not running and any missing address pool, then rerun the script.
         command: kubectl -n metallb-system get pods
         for: no-address
-      - repair: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
+      - repair: Start `minikube tunnel` in another terminal and leave it running. Then rerun the script.
         command: minikube --profile miniziti tunnel
         run-on: this host
+        for: no-tunnel
       - repair: If the error names a hostname and an IP address, add them to the hosts file. Then rerun the script.
         run-on: this host
+        for: not no-tunnel or no-address
