@@ -329,5 +329,5 @@ signatures:
         for: not-issued-by
       - repair: Replace the identity's expired certificate.
         command: zlog rules show login-cert-expired
-        warning: re-enrolling invalidates the identity's current certificate.
+        warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
         for: identity-expired
