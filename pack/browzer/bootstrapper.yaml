@@ -12,20 +12,22 @@ signatures:
       - timeout attempting to contact specified controller # ziti-browzer-bootstrapper/index.js
     capture: [controllerHost, controllerPort]
     meaning: >-
-      The bootstrapper's version request timed out after 3 seconds or returned a response that was not from a
-      controller, so the bootstrapper exited.
+      The bootstrapper's version request timed out after 3 seconds or returned a status other than 200, so the
+      bootstrapper exited.
     causes:
       - cause: >-
           `ZITI_CONTROLLER_HOST` or `ZITI_CONTROLLER_PORT` is wrong, or the hostname resolves differently inside the
           container.
       - cause: The controller's host is down, or a firewall drops the connection.
+        if: {not-text: [cannot contact]}
       - cause: A proxy is responding in place of the controller.
+        if: {not-text: [timeout attempting]}
     steps:
       - check: Request the controller's version from the bootstrapper's host or container.
         command: '@curl -k https://{controllerHost}:{controllerPort}/version'
         run-on: the bootstrapper's host
       - repair: >-
-          If there is no response, correct the controller host and port or restore access, then restart the
+          If it returns no version, correct the controller host and port or restore access, then restart the
           bootstrapper.
         run-on: the bootstrapper's host
 
@@ -43,7 +45,7 @@ signatures:
       - prevent: Upgrade the controller, after reading the release notes for every intermediate version.
 
   - id: browzer-certificate-expires
-    title: BrowZer's certificate expires within a week
+    title: BrowZer's certificate expires within a week or has expired
     category: browzer
     severity: warning
     operation: renew a certificate
@@ -55,6 +57,7 @@ signatures:
       - check: Check the expiration date, then renew the certificate with its issuer.
         command: openssl x509 -noout -subject -enddate -in {certificate}
         run-on: the bootstrapper's host
+      - confirm: Confirm that a browser shows the new expiration date.
 
   - id: browzer-certificate-refused
     title: BrowZer cannot verify the controller's certificate
@@ -68,14 +71,16 @@ signatures:
       - 'uncaughtException: unable to get local issuer certificate' # Node.js
       - 'uncaughtException: certificate has expired' # Node.js
     meaning: >-
-      Browsers and the bootstrapper trust only public CAs, so the controller needs a publicly trusted certificate for
-      the address they use.
+      By default, browsers and the bootstrapper trust only public CAs, so the controller needs a publicly trusted
+      certificate for the address they use.
     causes:
       - cause: The controller has no `alt_server_certs` and presents a certificate from its private CA.
         if: {not-text: [has expired]}
-      - cause: The certificate has expired or is served without its intermediate.
-        confirmed-by: [certificate has expired]
-      - {id: expired, if: {text: [has expired]}}
+      - cause: The certificate is served without its intermediate.
+        if: {not-text: [has expired, in certificate chain]}
+      - id: expired
+        cause: The certificate has expired.
+        if: {text: [has expired]}
     steps:
       - check: Check which certificate the controller presents at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
@@ -103,8 +108,8 @@ signatures:
             - UNABLE_TO_GET_ISSUER_CERT_LOCALLY
         stack: {contains: TLSSocket.onConnectSecure}
     meaning: >-
-      The bootstrapper and browsers trust only public CAs, so the controller needs a publicly trusted certificate for
-      the name in `ZITI_CONTROLLER_HOST`.
+      By default, the bootstrapper and browsers trust only public CAs, so the controller needs a publicly trusted
+      certificate for the name in `ZITI_CONTROLLER_HOST`.
     causes:
       - cause: The controller presents a certificate from the network's private CA.
       - cause: The identity provider's certificate is private, or is served without its intermediate.
@@ -155,7 +160,7 @@ signatures:
     severity: error
     operation: load an external JWT signer
     texts:
-      - 'error attempting to access IdP [%s] - %s' # ziti-browzer-bootstrapper/lib/oidc/utils.js
+      - {text: 'error attempting to access IdP [%s] - %s', values: [url]} # ziti-browzer-bootstrapper/lib/oidc/utils.js
     meaning: The bootstrapper cannot get the access token with which it authenticates to the controller.
     causes:
       - cause: >-
@@ -164,9 +169,10 @@ signatures:
       - cause: The provider is down, or its hostname does not resolve inside the container.
     steps:
       - check: Request the provider's OIDC discovery document.
-        command: '@curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration'
+        command: '@curl -sS {.url|the address in brackets}/.well-known/openid-configuration'
         run-on: the bootstrapper's host
       - repair: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.
+      - confirm: Confirm that a BrowZer application loads, and that the error does not recur.
 
   - id: browzer-host-without-target
     title: BrowZer has no target for the requested hostname

@@ -78,6 +78,7 @@ signatures:
           then waits to be initialized or added to a cluster.
         run-on: the controller's host
         versions: '>=1.2'
+      - confirm: Confirm that the controller stays up and that you can log in.
 
   - id: cli-admin-exists
     title: Controller is already initialized with a default admin

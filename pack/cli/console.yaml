@@ -22,7 +22,7 @@ signatures:
       - cause: Console files are missing after an upgrade.
         check: run `ls /opt/openziti/share/console`.
     steps:
-      - repair: Open `https://<host>:<port>/zac/` and force a reload with Ctrl+Shift+R.
+      - repair: Open `/zac/` at the controller's address and force a reload with Ctrl+Shift+R.
         run-on: in the browser
       - check: If the page is still blank, check that `index.html` and several `.js` files are installed.
         command: ls -l /opt/openziti/share/console
@@ -30,6 +30,7 @@ signatures:
       - repair: If files are missing, reinstall the console.
         command: sudo apt install --reinstall "$(dpkg-query -W openziti-console | tr '\t' =)"
         run-on: the controller's host
+      - confirm: Confirm that the console loads.
     see-also: These messages appear on the Console tab of the browser's developer tools (F12).
 
   - id: console-not-served
@@ -56,6 +57,7 @@ signatures:
         run-on: the controller's host
       - repair: If the files are present, route the hostname to the controller with TLS passthrough.
         run-on: the proxy
+      - confirm: Confirm that the page loads.
 
   - id: console-login-failed
     title: Admin console login failed
@@ -67,16 +69,17 @@ signatures:
       - Unable to login to selected edge controller - %s. Please make sure the selected controller is online and accessible # app-ziti-console/src/app/login/controller-login.service.ts
       - Unable to login to selected edge controller # app-ziti-console/src/app/login/controller-login.service.ts
       - Server Not Accessible. Please make sure controller is online. # app-ziti-console/src/app/login/controller-login.service.ts
-    meaning: >-
-      The console shows this message both when the controller rejects the credentials and when the browser cannot read
-      a response.
+    meaning: The console received no API session from the controller.
     causes:
       - cause: The username or password is wrong, or the identity is locked.
         check: look for the rejection reason in the controller's log.
+        if: {not-text: [Server Not Accessible]}
       - cause: The controller's certificate is not trusted by the browser.
         check: open the controller's URL in a new tab.
+        if: {not-text: [Server Not Accessible]}
       - cause: The controller is down or uses an internal address, such as a container name.
         check: inspect the request on the Network tab of the developer tools (F12).
+      - {id: refused, if: {text: [Server Not Accessible]}}
     steps:
       - check: >-
           Open `https://<host>:<port>/edge/management/v1/version` in a new tab. A certificate warning or no response
@@ -84,10 +87,13 @@ signatures:
         run-on: in the browser
       - check: If the controller responds, test the credentials with the CLI, which prompts for the password.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
+        for: not refused
       - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        for: peer-error-unknown
+        for: [not refused, peer-error-unknown]
+      - repair: If there is no response, start the controller or correct its URL in the console.
+      - confirm: Confirm that you can log in to the console.
 
   - id: second-factor-code-refused
     title: MFA (TOTP) code was rejected
@@ -180,7 +186,7 @@ signatures:
     meaning: The console's version request did not return a valid controller response.
     causes:
       - cause: The URL has a router's port, no port, or `http` instead of `https`.
-        check: run `curl -sk https://<host>:<port>/edge/management/v1/version`.
+        check: request `/edge/management/v1/version` at that address with `curl -sk`.
       - cause: The browser or the standalone console server cannot reach or does not trust the controller.
         check: open the URL in a new tab, and confirm that the hostname resolves inside the console's container.
       - cause: The management API and the client API use different ports.
@@ -190,8 +196,9 @@ signatures:
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
       - repair: Enter the URL as `https://<host>:<port>`, with no trailing path.
         run-on: in the browser
-      - check: If the console is standalone, repeat that request from its host, with the same hostname.
+      - check: If the console is standalone, repeat the `curl` request from its host, with the same hostname.
         run-on: the console's host
+      - confirm: Confirm that you can log in to the console.
 
   - id: console-without-controllers
     title: Admin console has no controller URL configured
@@ -213,6 +220,7 @@ signatures:
         run-on: the console's host
       - repair: If you do not need a standalone console, use the controller's at `https://<host>:<port>/zac/`.
         run-on: in the browser
+      - confirm: Confirm that you can log in to the console.
 
   - id: console-session-over
     title: Admin console session is invalid or expired
@@ -242,6 +250,7 @@ signatures:
         run-on: in the browser
       - check: If the error persists, check whether the identity is an administrator, and switch to one that is.
         command: ziti edge list identities -j 'name="{.name}"'
+      - confirm: Confirm that the console keeps you logged in.
 
   - id: console-cluster-notice
     title: Admin console cannot reach all HA controllers
@@ -257,8 +266,8 @@ signatures:
       This is almost always harmless, because browsers rarely have access to those addresses. To confirm that all
       controllers are up, run `ziti agent cluster list` on a controller's host.
     meaning: >-
-      The login succeeded and the console works through one controller. The browser could not reach the others at
-      their internal cluster addresses.
+      The login succeeded and the console works through at least one controller. The browser could not reach every
+      other member at its internal cluster address.
     see-also: >-
       The message wrongly blames authentication. This is a known bug, openziti/ziti-console#933 (open as of August
       2026).
@@ -282,6 +291,7 @@ signatures:
       - repair: >-
           GET `/current-identity/mfa`, add its `provisioningUrl` to an authenticator app, and POST a `code` to
           `/current-identity/mfa/verify`.
+      - confirm: Confirm that you can log in to the console.
 
   - id: console-provider-login-not-started
     title: Admin console cannot initialize OAuth login
@@ -291,9 +301,7 @@ signatures:
     operation: authenticate with an identity provider
     texts:
       - Unable to initialize OAuth login # ziti-console-lib/src/lib/services/auth.service.ts
-    meaning: >-
-      The console could not start the login flow with the identity provider, or the controller rejected the provider's
-      token.
+    meaning: The login through the identity provider did not complete.
     causes:
       - cause: The external JWT signer is missing the provider's URL or client ID.
         check: run `ziti edge list ext-jwt-signers -j`.
@@ -304,17 +312,23 @@ signatures:
       - cause: The provider is unreachable from the browser or blocks cross-origin requests.
         check: look at the Console tab of the developer tools (F12).
     steps:
+      - investigate: If the provider accepted the login, find the rejection reason in the controller's log.
+        command: '@log-recent ziti-controller 10m'
+        run-on: the controller's host
+        for: token-rejected
       - check: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
+        for: not token-rejected
       - check: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
-        command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
+        command: ziti ops verify ext-jwt-signer oidc {.name|the signer name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
       - repair: Allow the console's origin, and `https://<host>:<port>/zac/callback` as a redirect URI.
         run-on: in the identity provider's settings
         for: not token-rejected
+      - confirm: Confirm that you can log in to the console.
 
   - id: browser-cross-origin-refused
-    title: 'Browser blocked a controller request: CORS policy'
+    title: 'Browser blocked a request: CORS policy'
     category: commands
     severity: warning
     program: cli
@@ -322,9 +336,11 @@ signatures:
     texts:
       - has been blocked by CORS policy # Chrome, Edge
       - Cross-Origin Request Blocked # Firefox
+    capture:
+      blockedUrl: {field: msg, regex: '\bat ''?(https?://[^\s''?]*[^\s''?.])'}
     meaning: >-
-      The response had a missing or duplicate `Access-Control-Allow-Origin` header. The controller's APIs allow all
-      origins by default.
+      The browser received no response whose CORS headers allow the request. The controller's APIs allow all origins by
+      default.
     causes:
       - cause: The browser received a proxy's error page or no response at all.
         check: look at the request's status on the Network tab of the developer tools (F12).
@@ -335,14 +351,16 @@ signatures:
       - cause: The blocked request went to the identity provider instead of the controller.
         check: if the URL in the error is the provider's, the provider must allow the console's origin.
     steps:
-      - check: Check that `https://<host>:<port>/edge/management/v1/version` opens in a new tab without a warning.
+      - check: Check that {blockedUrl|the blocked URL} opens in a new tab without a certificate warning.
         run-on: in the browser
       - check: Check that the response has exactly one CORS header.
-        command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
+        command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' {blockedUrl|the blocked URL} | grep -i access-control-allow-origin"
       - repair: If the header appears twice, remove it from the proxy's configuration.
         run-on: the proxy
-      - repair: Use the controller's own console at `https://<host>:<port>/zac/` to avoid CORS entirely.
+      - repair: If the URL is the identity provider's, allow the console's origin in the provider's settings.
+      - repair: If it is the controller's, use the console that the controller serves at `/zac/` to avoid CORS.
         run-on: in the browser
+      - confirm: Reload the page, and confirm that the browser no longer blocks the request.
 
   - id: browser-certificate-warning
     title: Browser does not trust the controller's certificate
@@ -384,6 +402,7 @@ signatures:
         warning: >-
           do not continue until you have verified the certificate. The server will receive the administrator's
           password.
+      - confirm: Confirm that the page loads.
 
   - id: openssl-saw-no-certificate
     title: TLS test with openssl returned no peer certificate
@@ -394,7 +413,7 @@ signatures:
     texts:
       - no peer certificate available # openssl s_client
     meaning: >-
-      `openssl s_client` connected, but the server rejected the handshake. A port that serves several protocols, as a
+      `openssl s_client` connected, but the server sent no certificate. A port that serves several protocols, as a
       router's usually does, can reject a test that has no `-alpn` even though its certificate is valid.
     causes:
       - cause: The test did not specify an ALPN protocol.
@@ -406,3 +425,4 @@ signatures:
           Retry with the right ALPN protocol: `ziti-edge` for a router's edge listener, `ziti-ctrl` for the control
           channel or `ziti-link` for links.
         command: openssl s_client -connect {.host}:{.port} -alpn ziti-edge -showcerts </dev/null
+      - confirm: Confirm that the output now includes a certificate.

@@ -120,14 +120,14 @@ signatures:
     operation: enroll an identity
     texts:
       - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not retrieve token URL certificate: %s' # ziti/enroll/enroll_identity.go
-      - 'could not contact remote server [%s]: %s' # sdk-golang/enroll/enroll.go
+      - {text: 'could not contact remote server [%s]: %s', values: [endpoint]} # sdk-golang/enroll/enroll.go
       - peer certificate information is missing # sdk-golang/enroll/enroll.go
     meaning: The controller address in the enrollment token does not respond to this device over HTTPS.
     causes:
       - cause: The token contains an internal address, such as a container name or short hostname.
         check: look at the address in the error.
       - cause: The controller is down or blocked by a firewall.
-        check: run `curl -sk https://<host>:<port>/edge/client/v1/version`.
+        check: request `/edge/client/v1/version` at that address with `curl -sk`.
         if: {state: connect-fails}
       - cause: The address responded over plain HTTP, directly or after a redirect.
         if: {text: [peer certificate information is missing]}
@@ -192,7 +192,7 @@ signatures:
     meaning: The command could not read a valid `.jwt` file.
     causes:
       - cause: The path is wrong, or the file was deleted after use.
-        check: run `ls -l <file>.jwt`.
+        check: run `ls -l` on the path that you passed.
         confirmed-by: [jwt file does not exist]
         if: {not-text: [failed to parse JWT]}
       - cause: The token was truncated or wrapped during copying.
@@ -239,17 +239,19 @@ signatures:
     texts:
       - 'enrollment successful but the identity file was not able to be written to: %s' # ziti/enroll/enroll_identity.go
       - 'failed to open file ''%s'': %s' # ziti/enroll/enroll_identity.go
+    capture:
+      folder: {field: msg, regex: '(?:open file ''|written to: )(/[^''\[]+)/'}
     meaning: The token has been consumed and the private key is lost, so the device must re-enroll.
     causes:
       - cause: The output directory is missing or not writable.
-        check: run `ls -ld <dir>`.
+        check: run `ls -ld` on the directory.
         confirmed-by: [permission denied, no such file or directory]
       - cause: The disk is full.
-        check: run `df -h <dir>`.
+        check: run `df -h` on the directory.
         confirmed-by: [no space left on device]
     steps:
       - check: Check that the output directory is writable and has free space, or the next enrollment will fail too.
-        command: df -h {.folder|the directory}; ls -ld {.folder|the directory}
+        command: df -h {folder|the directory}; ls -ld {folder|the directory}
         run-on: the device
       - check: List the identity's authenticators, and find the one that the failed enrollment created.
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
@@ -258,7 +260,7 @@ signatures:
         warning: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
         risky: true
       - repair: Create a new token and enroll the device with it.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.newfile|a name for the token file}.jwt
 
   - id: enrol-own-certificate-refused
     symptom: true
@@ -272,7 +274,7 @@ signatures:
       - No CAs are valid for this request # controller/apierror/messages.go
       - The CA tied to the supplied token is no longer valid # controller/apierror/messages.go
       - The certificate is expected to contain and externalId, which was not found # controller/apierror/messages.go
-    meaning: No registered CA both matches the device's certificate and allows enrollment.
+    meaning: To enroll, the device must present a certificate from a registered CA that allows enrollment.
     causes:
       - id: no-ca
         cause: No third-party CA is registered.
@@ -291,6 +293,9 @@ signatures:
         check: look at `externalIdClaim` in `ziti edge list cas -j`.
         confirmed-by: ['externalId, which was not found']
       - {id: external-id-missing, if: {text: ['externalId, which was not found']}}
+      - id: ottca-disabled
+        cause: The token's CA does not allow enrollment with a token (`ottca`).
+        if: {text: [is no longer valid]}
     steps:
       - repair: Register the CA with `ziti edge create ca` and `--autoca --auth`, then run `ziti edge verify ca`.
         warning: '`--autoca` grants an identity to anyone holding a certificate from this CA.'
@@ -312,6 +317,7 @@ signatures:
         risky: true
       - repair: If the CA is unverified, verify it with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
+        for: not ottca-disabled
     see-also: For automatic CA enrollment, the controller logs the reason.
 
   - id: enrol-identity-exists
@@ -354,13 +360,16 @@ signatures:
         check: look for the policy in the controller's log.
         if: {not-text: [enrollment method is not valid]}
       - {id: signer-forbids, if: {text: [does not allow this enrollment]}}
-      - cause: The requested method is unknown or does not match the enrollment's method.
+      - id: wrong-method
+        cause: The requested method is unknown or does not match the enrollment's method.
         if: {text: [enrollment method is not valid]}
     steps:
+      - repair: Enroll with the method in the token's `em` claim, as `ziti edge enroll` does.
+        for: wrong-method
       - investigate: Find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        for: peer-error-unknown
+        for: [not wrong-method, peer-error-unknown]
       - repair: >-
           If the signer should allow this enrollment, update it with `--enroll-to-cert` or `--enroll-to-token`, and
           choose an `--enroll-auth-policy` that allows the same method and, for tokens, this signer.
@@ -369,6 +378,7 @@ signatures:
         risky: true
       - repair: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
+      - confirm: Confirm that the next enrollment succeeds.
 
   - id: enrol-router-file-for-a-device
     title: Router enrollment token cannot enroll an identity
@@ -390,6 +400,7 @@ signatures:
         run-on: the router's host
       - repair: If you meant to enroll a device, create an identity for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
+      - confirm: Confirm that the router or device is enrolled.
 
   - id: enrol-request-not-signed
     title: Controller could not process the enrollment CSR
@@ -409,6 +420,7 @@ signatures:
         cause: The certificate and key in `edge.enrollment.signingCert` do not match.
         check: the cause contains `could not sign cert`.
         confirmed-by: [could not sign cert]
+        if: {not-text: [request is missing or contains]}
     steps:
       - repair: >-
           If the CSR is at fault, retry with a current client: `ziti edge enroll` for an identity, or `ziti router
@@ -419,4 +431,6 @@ signatures:
           controller.
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
+        for: signer-mismatch
+      - confirm: Confirm that the next enrollment succeeds.
     see-also: The enrollment token has not been consumed.

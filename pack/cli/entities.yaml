@@ -54,7 +54,7 @@ signatures:
         for: any
 
   - id: cli-data-is-no-json
-    title: CLI has no valid JSON for the config data
+    title: Config JSON is invalid, missing or specified twice
     category: commands
     severity: warning
     program: cli
@@ -74,8 +74,8 @@ signatures:
         if: {not-text: [no config json specified, specified both]}
     steps:
       - repair: Save the JSON to a file and validate it.
-        command: jq . {.file|the JSON file without .json}.json
-      - repair: Pass the file with `-f`, as in this example for a new config.
+        command: jq . {.file|the file with the settings}
+      - repair: Pass only the file, with `-f`, as in this example for a new config.
         command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}
 
   - id: cli-document-not-valid
@@ -107,12 +107,14 @@ signatures:
         check: look at `schema` in `ziti edge list config-types -j 'name="<type>"'`.
         if:
           not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied,
-            supplied UUID, authenticator method]
+            supplied UUID, authenticator method, request could not be parsed]
       - id: exceeds-maximum-accepted
         cause: The request body is larger than the controller's limit.
         check: look at the size of the file or data you supplied.
         if: {text: [exceeds the maximum accepted size]}
       - {id: content-type, if: {text: [content type supplied]}}
+      - {id: unparsed, if: {text: [request could not be parsed]}}
+      - {id: paging, if: {text: [pagination properties]}}
     steps:
       - repair: Set the endpoint with CLI 1.6.1 or later, or in the console.
         for: jwks-endpoint-in
@@ -125,12 +127,16 @@ signatures:
         for: exceeds-maximum-accepted
       - repair: Send the `Content-Type` that the endpoint accepts, usually `application/json`.
         for: content-type
+      - repair: Correct the body's syntax and value types. It must be JSON, or a PEM certificate to verify a CA.
+        for: unparsed
+      - repair: Set `limit` and `offset` in the request's URL to integers.
+        for: paging
       - repair: Correct the field named in the error. For a config, compare it with its type's schema.
         command: ziti edge list config-types -j 'name="{.type}"'
-        for: not content-type
+        for: not content-type or unparsed or paging
       - repair: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
-        for: not content-type
+        for: not content-type or unparsed or paging
 
   - id: api-request-body-not-read
     title: Controller could not read the API request body
@@ -189,6 +195,7 @@ signatures:
       each router whose tunneler is enabled.
     steps:
       - repair: Leave it in place. It is removed when its router is deleted or the router's tunneler is disabled.
+      - confirm: Confirm that any script that deletes entities skips those with `isSystem` set.
     samples:
       match: ['{"level":"error","msg":"request failed","error":"cannot delete system edgeRouterPolicy in a non-system context (id=k3Xa)"}']
 
@@ -212,7 +219,7 @@ signatures:
         if: {not-text: [cannot delete router identity, cannot delete system]}
       - id: router-identity
         cause: The identity belongs to a router of the same name.
-        check: run `ziti edge list edge-routers 'name="<name>"'`.
+        check: look for that name in `ziti edge list edge-routers`.
         confirmed-by: [cannot delete router identity]
         if: {not-text: [cannot delete system]}
     steps:
@@ -231,6 +238,7 @@ signatures:
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: confirm first that another administrator can log in, or you may be locked out.
         for: not system-entity or router-identity
+      - confirm: Confirm that no script still tries to delete the protected entity directly.
 
   - id: cli-delete-still-used
     title: Entity cannot be deleted while it is still referenced
@@ -241,8 +249,8 @@ signatures:
     texts:
       - the entity cannot be deleted because it is referenced by another entity, see cause # controller/apierror/messages.go
       - 'entity type %s referenced by %s: %s' # controller/apierror/helpers.go
-      - cannot delete config type %s, as configs of that type exist # controller/db/config_type_store.go
-      - config is in use by identity %s for service %s # controller/db/config_store.go
+      - {text: 'cannot delete config type %s, as configs of that type exist', values: [typeid]} # controller/db/config_type_store.go
+      - {text: 'config is in use by identity %s for service %s', values: [identity, service]} # controller/db/config_store.go
     meaning: Other entities depend on it, and the error gives their type. Nothing was deleted.
     causes:
       - cause: The entity is still in use, such as an auth policy with identities or a config type with configs.
@@ -259,7 +267,7 @@ signatures:
         warning: do not assign `default` without reviewing it. It may be less strict than the current policy.
         for: not about-config
       - check: Find the configs of this type, and the services that use them.
-        command: ziti edge list configs 'limit none'
+        command: ziti edge list configs 'type="{.typeid|the config type ID}" limit none'
         for: type-in-use
       - repair: If no service needs those configs, delete them, then retry.
         for: type-in-use
@@ -294,6 +302,7 @@ signatures:
         for: may-not-change
       - repair: Create a separate identity instead. For a router's identity, enable the router's tunneler with `-t`.
         for: not may-not-change
+      - confirm: Confirm the result with `ziti edge list identities`.
 
   - id: cli-enrollment-exists
     title: Identity already has a pending enrollment
@@ -313,6 +322,7 @@ signatures:
         risky: true
       - repair: Create a new one-day enrollment token.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - confirm: Confirm that the device enrolls with the token.
 
   - id: cli-password-login-exists
     title: Identity already has a password (updb) authenticator
@@ -327,6 +337,7 @@ signatures:
       - repair: Update the existing password instead. The command prompts for it.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
+      - confirm: Confirm that the identity can authenticate with the new password.
 
   - id: authenticator-method-exists
     title: Identity already has an authenticator of this method
@@ -347,6 +358,7 @@ signatures:
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: this locks out the device that uses the old certificate.
         risky: true
+      - confirm: Confirm that the identity can authenticate with the new password or certificate.
     samples:
       match:
         - '{"level":"error","msg":"MAX_AUTHENTICATOR_METHODS_REACHED - The identity already has the maximum authenticators of the specified method"}'
@@ -379,8 +391,10 @@ signatures:
       The controller extends only certificates that it issued, and the client must then confirm the new certificate.
       Password authenticators cannot be extended.
     causes:
-      - cause: A third-party CA issued the certificate.
+      - id: third-party
+        cause: A third-party CA issued the certificate.
         check: '`1st Party` is false in `ziti edge list authenticators ''identity="<identity-id>"''`.'
+        if: {not-text: [client certificate is invalid]}
       - cause: The client confirmed a certificate with no extension pending.
         if: {not-text: [client certificate is invalid]}
       - cause: The client confirmed a certificate other than the one from its latest extension request.
@@ -388,5 +402,9 @@ signatures:
     steps:
       - check: List the identity's authenticators.
         command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+        for: third-party
       - repair: If a third-party CA issued the certificate, renew it with that CA.
-      - repair: Otherwise, request the extension again from one client, and confirm the certificate that it returns.
+        for: third-party
+      - repair: >-
+          If the controller issued the certificate, request the extension again from one client, and confirm the
+          certificate that it returns.

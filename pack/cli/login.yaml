@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: cli-login-old-authority-saved
-    title: CLI's cached CA does not trust the controller's certificate
+    title: CLI's CA bundle does not match the controller's
     category: commands
     severity: error
     program: cli
@@ -12,14 +12,16 @@ signatures:
       - the cached certificate authority at %s no longer trusts the server at %s # ziti/cmd/edge/login.go, from 2.1.0
       - server supplied certificate authority doesn't match cached certs at %s # ziti/cmd/edge/login.go
       - 'authenticate?method=password": tls: failed to verify certificate: x509: certificate signed by unknown authority' # Go's net/http
-    meaning: The controller's CA bundle differs from the one that the CLI cached at an earlier login.
+    capture:
+      apiAddress: {field: msg, regex: '\bhttps://([\w.-]+(?::\d+)?)'}
+    meaning: >-
+      The server uses a different CA bundle from the one that the CLI has for this address, which is normally cached at
+      the first login.
     causes:
       - cause: The controller was reinstalled or its PKI was regenerated.
-        check: >-
-          `openssl s_client -connect <host>:<port> </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
-          -dates` shows a recent `notBefore` date.
+        check: the server's certificate has a recent `notBefore` date.
       - cause: A certificate was added to or removed from the bundle, and the controller's own CA is unchanged.
-        if: {text: [match cached certs]}
+        if: {not-text: [no longer trusts, unknown authority]}
       - cause: The address points to a different server, or TLS is being intercepted.
         check: the certificate's issuer is not your CA.
     steps:
@@ -29,7 +31,7 @@ signatures:
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
       - repair: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
-        command: ziti edge logout && ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge logout && ziti edge login {apiAddress|the controller host and port} -u {.username|the username}
         warning: >-
           do not use `-y`, which accepts the certificates without prompting. An impostor that you trust would receive
           your password.
@@ -45,7 +47,7 @@ signatures:
     program: cli
     operation: authenticate
     texts:
-      - unable to retrieve server certificate authority from %s # ziti/cmd/edge/login.go
+      - {text: 'unable to retrieve server certificate authority from %s', values: [endpoint]} # ziti/cmd/edge/login.go
     meaning: >-
       The CLI fetches `/.well-known/est/cacerts` before logging in, and that request failed.
     causes:
@@ -55,7 +57,7 @@ signatures:
           client API; 1.1.15 and later also do with the management API.
         if: {text: [input data is empty]}
       - cause: A proxy or a different server is responding at this address.
-        check: '`curl -sk https://<host>:<port>/.well-known/est/cacerts | head -c 80` should print base64 data.'
+        check: '`/.well-known/est/cacerts` at this address should return base64 data.'
         confirmed-by: [illegal base64 data]
         if: {state: response-fails}
       - cause: The port belongs to something else, such as a router.
@@ -68,7 +70,7 @@ signatures:
       - repair: >-
           If it does not, log in at the API `address` listed under `web`, `bindPoints` in the controller's
           configuration.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {.api-address|that address} -u {.username|the username}
       - repair: >-
           If the address is correct but behind a proxy, switch the proxy to TLS passthrough (TCP or `passthrough`
           mode).
@@ -138,8 +140,8 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - 'error listing %s in Ziti Edge Controller. Status code: 404 Not Found' # ziti/util/rest.go, until 2.0.2
-      - 'error listing %s. Status code: 404 Not Found' # ziti/util/rest.go, from 2.0.3
+      - {text: 'error listing %s in Ziti Edge Controller. Status code: 404 Not Found', values: [endpoint]} # ziti/util/rest.go, until 2.0.2
+      - {text: 'error listing %s. Status code: 404 Not Found', values: [endpoint]} # ziti/util/rest.go, from 2.0.3
       - The resource requested was not found or is no longer available # foundation/errorz/messages.go
     meaning: The controller is reachable, but the resource that the CLI requested does not exist.
     causes:
@@ -191,7 +193,7 @@ signatures:
     operation: authenticate
     symptom: true
     texts:
-      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s' # ziti/cmd/edge/login.go, until 1.7.2
+      - {text: 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s', values: [endpoint]} # ziti/cmd/edge/login.go, until 1.7.2
       - credential submission failed with status 401 # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
       - '[POST /authenticate][401] authenticateUnauthorized' # edge-api, rest_management_api_client, from 2.0.0
       - {text: The authentication request failed, generic: true} # controller/apierror/messages.go; also logged by clients
@@ -307,15 +309,19 @@ signatures:
       - cause: The user has not logged in yet or has logged out.
       - cause: Logins are saved per user, and the command ran as a different user, with sudo or in a container.
         check: run `echo $HOME $ZITI_CONFIG_DIR`.
-      - cause: The login selected with `-i <name>` or `ziti edge use <name>` does not exist.
+      - cause: The login selected with `-i` or `ziti edge use` does not exist.
         check: run `ziti edge use`.
         confirmed-by: [You can select an existing identity]
+        if: {not-text: [no identities found]}
+      - {id: no-logins, if: {text: [no identities found]}}
     steps:
       - check: List this user's saved logins.
         command: ziti edge use
+        for: not no-logins
       - repair: Select a saved login.
         command: ziti edge use {.name|a login from that list}
-      - repair: If there are none, log in as the user who runs the commands.
+        for: not no-logins
+      - repair: If no login is saved for this controller, log in as the user who runs the commands.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 
   - id: cli-session-over
@@ -330,6 +336,8 @@ signatures:
       - failed to refresh the access token using the cached refresh token, please login again # ziti/util/identities.go, from 2.0.3
       - 'Status code: 401 Unauthorized, Server returned: %s' # ziti/util/rest.go, until 2.0.2
       - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true} # foundation/errorz/messages.go; also logged by clients
+    capture:
+      apiAddress: {field: msg, regex: '\bhttps://([\w.-]+(?::\d+)?)/(?:edge|fabric)/'}
     meaning: The controller returns the same error for an invalid API session and for an identity that lacks permission.
     causes:
       - cause: The API session timed out while idle (30 minutes by default) or was removed by the controller.
@@ -341,7 +349,7 @@ signatures:
         if: {text: [cached access token has expired, failed to refresh the access token]}
     steps:
       - repair: Log in again.
-        command: ziti edge login {.host}:{.port} -u {.username|the username}
+        command: ziti edge login {apiAddress|the controller host and port} -u {.username|the username}
       - repair: If the error recurs immediately, log in as an administrator or ask one to run the command.
 
   - id: cli-request-forbidden-on-the-way
@@ -358,7 +366,7 @@ signatures:
       firewall in front of it.
     causes:
       - cause: A proxy, load balancer or web application firewall restricts source addresses or paths.
-        check: identify it from the headers in `curl -ski https://<host>:<port>/edge/management/v1/version | head -20`.
+        check: identify it from the response headers.
     steps:
       - check: Check the response headers to identify the server.
         command: '@curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20'
@@ -388,20 +396,22 @@ signatures:
     program: cli
     operation: authenticate
     texts:
-      - error while parsing JSON config file %s # ziti/util/identities.go
+      - {text: 'error while parsing JSON config file %s', values: [file]} # ziti/util/identities.go
       - error while reading config file %s # ziti/util/identities.go
       - error while writing config file %s # ziti/util/identities.go
       - error while statting config file %s # ziti/util/identities.go
       - couldn't get config dir while loading cli configuration # ziti/util/identities.go
       - unable to create config dir %s # ziti/util/identities.go
+    capture:
+      configDir: {field: msg, regex: 'config (?:file|dir) (/\S*/\.(?:config/)?ziti)[/:]'}
     meaning: The CLI stores its saved logins in this file.
     causes:
-      - cause: Another user owns the file, often root after a sudo command.
-        check: run `ls -l ~/.config/ziti`.
+      - cause: Another user owns the file or a parent directory, often root after a sudo command.
+        check: run `ls -ld` on the path in the error.
         confirmed-by: [permission denied]
         if: {not-text: [error while parsing]}
       - cause: Concurrent writes or a full disk corrupted the file.
-        check: run `jq . ~/.config/ziti/ziti-cli.json`.
+        check: run `jq .` on the file.
         if: {not-text: [permission denied, while reading, while writing, while statting, config dir]}
       - cause: A newer CLI version wrote the file.
         check: run `ziti version`.
@@ -409,13 +419,14 @@ signatures:
       - {id: error-while-parsing, if: {text: [error while parsing]}}
     steps:
       - check: Check the file's owner.
-        command: ls -l ~/.config/ziti
+        command: ls -la {configDir|the directory of ziti-cli.json}
+        for: not error-while-parsing
       - repair: If root owns the file, restore your ownership.
-        command: sudo chown -R "$USER" ~/.config/ziti
+        command: sudo chown -R "$USER" {configDir|the directory of ziti-cli.json}
         run-on: the host that runs the CLI
         for: not error-while-parsing
       - repair: If the file is corrupt, move it aside and log in again.
-        command: mv --backup=numbered ~/.config/ziti/ziti-cli.json ~/.config/ziti/ziti-cli.json.old && ziti edge login {.host}:{.port} -u {.username|the username}
+        command: mv -n {.file|the path of ziti-cli.json} {.file|the path of ziti-cli.json}.old && ziti edge login {.host}:{.port} -u {.username|the username}
         run-on: the host that runs the CLI
         warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
         for: error-while-parsing
@@ -430,9 +441,9 @@ signatures:
     texts:
       - could not read session certificates [%s] # ziti/util/identities.go
       - CA cert not found [%s] # ziti/cmd/edge/login.go
-    meaning: The saved login refers to a controller CA file that is missing or unreadable.
+    meaning: The saved login or `--ca` refers to a controller CA file that is missing or unreadable.
     causes:
-      - cause: The file passed with `--ca` was moved or deleted.
+      - cause: The file is not at that path.
         check: run `ls -l` on the path in the error.
         confirmed-by: [no such file or directory]
       - cause: The current user lacks permission to read the file.

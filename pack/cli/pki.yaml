@@ -11,7 +11,7 @@ signatures:
     texts:
       - The common name of the supplied certificate is invalid # controller/apierror/messages.go
       - The supplied certificate failed to validate against the CA's certificate chain # controller/apierror/messages.go
-      - could not obtain verification token for ca [%s] # ziti/cmd/edge/verify_ca.go
+      - {text: 'could not obtain verification token for ca [%s]', values: [name]} # ziti/cmd/edge/verify_ca.go
       - 'could not generate validation cert: %s' # ziti/cmd/edge/verify_ca.go
       - expected either (--cert <pemCertFile) or (--cacert <signingCaCert> --cakey <signingCaKey>), some options were missing # ziti/cmd/edge/verify_ca.go
     meaning: >-
@@ -26,7 +26,7 @@ signatures:
         check: compare its common name with `Token` in `ziti edge list cas`.
         confirmed-by: [common name of the supplied certificate is invalid]
       - id: certificate-chain
-        cause: An enrolling device sent no certificate, an expired one, or one that does not chain to the CA.
+        cause: The certificate is missing, has expired or does not chain to the CA.
         check: run `openssl x509 -in <cert>.pem -noout -issuer -dates`.
         if: {text: [certificate chain]}
       - cause: The command needs either `--cert`, or both `--cacert` and `--cakey`.
@@ -37,7 +37,7 @@ signatures:
       - check: Check whether the CA already has the V (verified) flag.
         command: ziti edge list cas
       - repair: If it does not, run the verification with the CA's certificate and key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
+        command: ziti edge verify ca {.name|the CA name} --cacert {.cacert|the CA certificate file} --cakey {.cakey|the CA key file}
         warning: >-
           do not copy the CA's private key to another host, which could expose it. Run the command where the key is
           stored.
@@ -59,7 +59,7 @@ signatures:
     meaning: The CA passed verification earlier, so no action is needed.
 
   - id: ca-file-not-an-authority
-    title: Supplied file is not a valid certificate
+    title: Supplied certificate file is not usable
     category: commands
     severity: warning
     program: cli
@@ -78,14 +78,14 @@ signatures:
         cause: The first certificate in the file is a server or client certificate.
         check: '`openssl x509 -in <file>.pem -noout -subject -ext basicConstraints` should show `CA:TRUE`.'
         if: {text: [Leading certificate is not a CA]}
-      - cause: The file contains a key or is not in PEM format.
+      - cause: The file contains a key or a chain, or is not in PEM format.
         check: '`head -1 <file>.pem` should print `-----BEGIN CERTIFICATE-----`.'
     steps:
       - check: Inspect the first certificate in the file.
         command: openssl x509 -in {.file|the certificate file}.pem -noout -subject -ext basicConstraints
       - repair: Supply a PEM file that starts with the CA certificate.
         for: leading-certificate-not
-      - repair: Supply the certificate, without its key, in PEM format. If the file is DER, convert it.
+      - repair: Supply one certificate, without its key, in PEM format. If the file is DER, convert it.
         command: openssl x509 -inform DER -in {.der|the DER file} -out {.newfile|a name for the new file}.pem
         for: not leading-certificate-not
 
@@ -114,17 +114,20 @@ signatures:
     texts:
       - 'cannot locate signer: failed fetching bundle %s within CA %s' # ziti/cmd/pki/pki_create_server.go
       - 'cannot locate signer: %s' # ziti/cmd/pki/pki_create_server.go
+    capture:
+      searchedRoot: {field: msg, regex: 'failed reading (?:CA [a-z ]+ from file )?(\S+)/[^/\s]+/(?:keys|certs)/'}
     meaning: The CA's key and certificate could not be loaded from its directory under the PKI root. Nothing was created.
     causes:
-      - cause: '`--ca-name` does not match the directory name, or `--pki-root` is wrong.'
+      - cause: The CA's files are not where `--pki-root` and `--ca-name` point.
         check: look at the path at the end of the error.
-        if: {not-text: [failed parsing, permission denied]}
+        confirmed-by: [no such file or directory]
+        if: {not-text: [failed parsing, no PEM data, permission denied]}
       - id: permission-denied
         cause: You lack permission to read the CA's key.
-        check: run `ls -l <pki-root>/<name>/keys`.
+        check: run `ls -l` on the path in the error.
         if: {text: [permission denied]}
       - cause: The CA's key or certificate is in a format that this version of the CLI cannot parse.
-        if: {text: [failed parsing]}
+        if: {text: [failed parsing, no PEM data]}
       - {id: failed-parsing-private, if: {text: [failed parsing private key]}}
     steps:
       - repair: >-
@@ -133,7 +136,7 @@ signatures:
       - repair: Run the command as the user who owns the PKI directory.
         for: permission-denied
       - check: List the available CAs.
-        command: ls {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}/*/certs
+        command: ls {searchedRoot|the PKI directory} {searchedRoot|the PKI directory}/*/certs
       - repair: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
         run-on: the host with the PKI directory
@@ -174,10 +177,15 @@ signatures:
     operation: initialize a controller
     texts:
       - 'cannot sign: failed fetching private key: %s' # ziti/pki/pki/pki.go
+    capture:
+      keyDir: {field: msg, regex: 'failed reading (\S+/keys)/'}
     meaning: The key named by `--key-file` could not be read from the CA's directory, so no certificate was created.
+    causes:
+      - cause: The CA has no key of that name.
+        if: {text: [no such file or directory]}
     steps:
       - check: List the CA's keys, and pass one's name to `--key-file` without its directory or `.key`.
-        command: ls -l {.pkiroot|the PKI directory}/{.name|the CA name}/keys
+        command: ls -l {keyDir|the keys directory of the CA}
         run-on: the host with the PKI directory
       - repair: If you want a new key, omit `--key-file`.
         warning: >-
@@ -195,7 +203,7 @@ signatures:
       - 'failed writing bundle %s within CA %s to the local filesystem: %s' # ziti/pki/store/local.go
     meaning: The certificate and its key could not be written under the PKI root, so the command exited.
     steps:
-      - repair: Fix the error at the end of the message, then repeat the command.
+      - repair: If the PKI root cannot be made writable, pass a writable copy of it with `--pki-root`.
     samples:
       match: ['{"level":"error","msg":"failed writing bundle web within CA lab to the local filesystem: mkdir /srv/pki: read-only file system"}']
 
@@ -226,3 +234,4 @@ signatures:
       - repair: Create the intermediate directly under the root, with a path length of 1.
         command: ziti pki create intermediate --pki-root {.pkiroot|the PKI directory} --ca-name {.rootname|the root CA name} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1
         run-on: the host with the PKI directory
+      - confirm: Confirm that the PKI root has a directory for the new intermediate.

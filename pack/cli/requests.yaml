@@ -19,7 +19,7 @@ signatures:
     meaning: The client got no response from the controller.
     causes:
       - cause: The controller is down, or the address or port is wrong.
-        check: run `nc -vz -w 5 <host> <port>`.
+        check: test the address in the error with `nc -vz -w 5`.
         if: {state: connect-fails}
       - id: unknown-authority
         cause: The server's certificate is not from a CA that the CLI uses for this controller.
@@ -81,7 +81,7 @@ signatures:
     program: cli
     operation: authenticate
     texts:
-      - 'no session token returned from login request to %s. Received: %s' # ziti/cmd/edge/login.go, until 1.7.2
+      - {text: 'no session token returned from login request to %s. Received: %s', values: [endpoint]} # ziti/cmd/edge/login.go, until 1.7.2
     meaning: >-
       The login request reached something other than the controller's authentication endpoint, such as its health
       check.
@@ -108,7 +108,7 @@ signatures:
       - edge-apis.NewTotpCodeProviderFromChStringFunc # sdk-golang/edge-apis/totp.go, in the stack trace, from 2.0.0
       - totp enrollment is required but no totp enrollment provider was configured # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
     meaning: >-
-      The password was accepted, but the identity also requires MFA. `ziti edge login` cannot prompt for a code, so it
+      The credentials were accepted, but the identity also requires MFA. `ziti edge login` cannot prompt for a code, so it
       panics or exits.
     causes:
       - cause: The identity is enrolled in MFA, or its auth policy requires it.
@@ -122,6 +122,7 @@ signatures:
       - repair: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
         warning: protect the identity file like a password. Anyone who has it has administrator access.
+      - confirm: Confirm that you can log in with the console or the identity file.
 
   - id: cli-identity-file-not-read
     title: CLI cannot load the identity file
@@ -133,23 +134,28 @@ signatures:
       - 'could not read file %s: config file (%s) is not found' # ziti/cmd/edge/login.go
       - 'could not read file %s: failed to load ziti configuration (%s)' # ziti/cmd/edge/login.go
       - could not parse ztAPI '%s' as a URL # ziti/cmd/edge/login.go
+    capture:
+      jwtFile: {field: msg, regex: 'could not read file (\S+\.jwt): failed to load'}
     meaning: The file passed with `--file` could not be loaded as an identity.
     causes:
       - cause: The file does not exist at that path, or this user cannot read it.
         confirmed-by: [is not found]
-        if: {not-text: [could not parse ztAPI]}
+        if: {not-text: [could not parse ztAPI, failed to load ziti configuration]}
       - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
-        check: an identity file starts with `{` in the output of `head -c 20 <file>`.
+        check: an identity file starts with `{`, and a token with `eyJ`.
         if: {not-text: [could not parse ztAPI]}
       - {id: not-found, if: {text: [is not found]}}
-      - cause: The controller URL in the file's `ztAPI` or `ztAPIs` is malformed.
+      - id: bad-url
+        cause: The controller URL in the file's `ztAPI` or `ztAPIs` is malformed.
         if: {text: [could not parse ztAPI]}
     steps:
+      - repair: Correct that URL in the identity file.
+        for: bad-url
       - check: Check the path given to `--file` and the file's permissions.
         for: not-found
       - repair: >-
           If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
-        command: ziti edge enroll {.file|the token file without .jwt}.jwt
+        command: ziti edge enroll {jwtFile|the token file}
       - repair: Log in with the identity file.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
 
@@ -169,7 +175,7 @@ signatures:
     meaning: The request received no response.
     causes:
       - cause: The controller is down or blocked by a firewall.
-        check: run `curl -sk https://<host>:<port>/edge/management/v1/version`.
+        check: request the URL in the error with `curl -sk`.
         if: {state: connect-fails}
       - cause: The saved login points to a different controller or an outdated address.
         check: run `ziti edge use`.
@@ -197,7 +203,7 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - 'unable to parse response from %s. Server returned: %s' # ziti/util/rest.go
+      - {text: 'unable to parse response from %s. Server returned: %s', values: [endpoint]} # ziti/util/rest.go
     meaning: The request returned a success status, but the body was not a controller API response.
     causes:
       - cause: A proxy returned a web page, or a wrong path led to the console.
@@ -222,6 +228,8 @@ signatures:
       - Found 0 %s with id or name matching %s # ziti/cmd/edge/common.go
       - no %s found for id %s # ziti/cmd/edge/common.go
       - authentication policy id or name '%s' is not found # ziti/cmd/edge/create_identity.go
+    capture:
+      entities: {field: msg, regex: '\b(?:no|Found 0) ([a-z-]+s) (?:found|with id)'}
     harmless-note: This is harmless when you delete something that no longer exists.
     meaning: The controller has no matching entity of this type.
     causes:
@@ -232,8 +240,8 @@ signatures:
       - cause: A policy role attribute has `@`, which names one entity, instead of `#`.
         check: write the role as `'#<name>'`.
     steps:
-      - check: Search by part of the name, as in this example for services.
-        command: ziti edge list services 'name contains "{.part}"'
+      - check: Look for a similar name or ID among the entities of that type.
+        command: ziti edge list {entities|the entity type} 'true limit none'
       - check: If the results are unexpected, check which controller the CLI is using.
         command: ziti edge use
 
@@ -244,8 +252,8 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - multiple %s found for name %s, please use id instead # ziti/cmd/edge/common.go
-      - ambiguous if %s is id or name # ziti/cmd/edge/common.go, from 0.32.2
+      - {text: 'multiple %s found for name %s, please use id instead', values: [_, name]} # ziti/cmd/edge/common.go
+      - {text: 'ambiguous if %s is id or name', values: [name]} # ziti/cmd/edge/common.go, from 0.32.2
       - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go
     meaning: The value matches more than one entity, so the CLI made no change.
     causes:
@@ -333,16 +341,16 @@ signatures:
     meaning: The CLI rejected the command without running it.
     causes:
       - cause: A name that contains spaces is unquoted.
-        if: {not-text: [requires at least]}
+        if: {not-text: [requires at least, received 0]}
       - cause: >-
           The command includes an identity type, as in `create identity device <name>`, which 2.0 and later do not
           accept.
         check: run `ziti version`.
-        if: {not-text: [requires at least]}
+        if: {not-text: [requires at least, received 0]}
       - cause: An option is missing its value, or a list has a space after a comma.
       - id: too-few
         cause: A required argument is missing.
-        if: {text: [requires at least]}
+        if: {text: [requires at least, received 0]}
     steps:
       - check: Check the command's usage by repeating it with `--help`.
       - repair: Add the arguments that `--help` lists, and check that no variable in the command is empty.

@@ -134,16 +134,25 @@ signatures:
       - cause: The tunneler exited while handling the command.
         check: its log stops at the same time.
         if: {text: [read from pipe]}
+      - {id: windows, if: {text: [to pipe, from pipe]}} # only the Windows build prints these
     steps:
       - check: Check that the tunneler is running.
         command: '@status ziti-edge-tunnel'
         run-on: the client (Linux package)
+        for: not windows
       - repair: If it is running, retry as root or an administrator.
         command: '@tunneler tunnel_status'
         run-on: the client (Linux package)
+        for: not windows
       - repair: If it is stopped, start it, and avoid any command that made it exit until you have upgraded.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
+        for: not windows
+      - check: Check that the tunneler is running, with `Get-Service ziti` in PowerShell.
+        for: windows
+      - repair: In an elevated PowerShell, run `Start-Service ziti` if it is stopped, and retry the command there.
+        for: windows
+      - confirm: Confirm that the tunneler now responds to the command.
 
   - id: create-config-not-written
     title: CLI cannot write the new configuration file
@@ -154,10 +163,12 @@ signatures:
     texts:
       - 'unable to create config file: %s' # ziti/cmd/create/create_config_controller.go
       - 'Provided path: [%s] does not exist' # ziti/cmd/create/create_config_environment.go
+    capture:
+      folder: {field: msg, regex: '(?:config file: |Provided path: \[)([^\s:\]]+)/'}
     meaning: The output file could not be created.
     steps:
       - check: Check the output directory.
-        command: ls -ld {.folder|the directory}
+        command: ls -ld {folder|the directory}
         run-on: the affected host
       - repair: Create the directory or choose another path with `-o`, then rerun the command.
         run-on: the affected host
@@ -203,6 +214,7 @@ signatures:
       - repair: Create a new network in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory} --password {.password}
         run-on: the affected host
+      - confirm: Confirm that the quickstart keeps running and that you can log in.
 
   - id: advisor-no-service-policy
     title: No service policy grants the identity access to the service
@@ -214,7 +226,7 @@ signatures:
       - No access to service. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
       - Identity does not have access to any services. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
       - Service is not accessible by any identities. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
-    meaning: The policy advisor found no matching service policy, so the identity cannot see the service.
+    meaning: The policy advisor found no matching service policy, and an identity cannot see a service without one.
     causes:
       - cause: The identity or service is missing a role attribute that the policy requires.
         check: run `ziti edge list identities 'name="<identity>"'` and `ziti edge list services 'name="<service>"'`.
@@ -297,7 +309,7 @@ signatures:
     operation: dial a service
     texts:
       - Common edge routers are all off-line. # ziti/cmd/edge/policy_advisor.go
-    meaning: The policies are correct, but none of the shared routers is connected to the controller.
+    meaning: The identity and the service share routers, but none of them is connected to the controller.
     causes:
       - cause: The routers are down or cannot reach the controller.
         check: look at `Online` in `ziti edge list edge-routers`.
@@ -319,12 +331,20 @@ signatures:
       - external JWT signer has no clientId configured # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go, from 2.0.0
       - no external JWT signer found with name # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go
     meaning: Clients need the signer's external auth URL and client ID to send users to the identity provider.
+    causes:
+      - id: not-found
+        cause: The test found no enabled signer with that name.
+        if: {text: [no external JWT signer found]}
     steps:
       - check: Inspect the signer. The test finds it only by its exact name, and only if it is `enabled`.
-        command: ziti edge list ext-jwt-signers -j 'name="{.name}"'
+        command: ziti edge list ext-jwt-signers -j
+        for: not-found or any
       - repair: Set the missing values from the identity provider's settings.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.url|the provider URL} --client-id {.clientid|the client ID}
         warning: a wrong value locks out every user of this provider. In 2.x, the update clears the signer's tags.
+        for: not not-found
+      - repair: Repeat the test with the exact name of an enabled signer.
+        for: not-found
 
   - id: verify-traffic-leftovers
     title: Traffic verification found leftovers from an earlier run
@@ -334,11 +354,13 @@ signatures:
     operation: inspect the network
     texts:
       - exists, remove it before trying again or use --cleanup # ziti/cmd/ops/verify/ops_verify_traffic.go
+    capture:
+      prefix: {field: msg, regex: 'identity named (\S+)\.(?:server|client)\S* exists'}
     meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
     steps:
       - check: Check that no other traffic test is still running with the prefix of the name in the error.
       - repair: If none is, remove the leftover test entities with that prefix.
-        command: ziti ops verify traffic --prefix {.prefix|the prefix} --cleanup
+        command: ziti ops verify traffic --prefix {prefix|the prefix} --cleanup
         warning: this breaks any test that is still using them.
         versions: '>=1.4'
         risky: true
@@ -380,6 +402,7 @@ signatures:
       - check: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
         command: ls -l {.datadir|the cluster.dataDir path}
         run-on: the controller's host
+      - confirm: Repeat the command with that file, and confirm that it succeeds.
 
   - id: cli-oidc-issuer-mismatch
     title: External JWT signer's auth URL does not match the identity provider's issuer

@@ -195,7 +195,7 @@ signatures:
           Clear it with `ziti edge update ca <name> --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
         risky: true
       - repair: If the CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
       - check: Check that the device's certificate is current and allows client authentication.
         command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
         run-on: the device

@@ -27,6 +27,7 @@ signatures:
           authentication to this controller fails for a few seconds, but existing connections stay up. Do not restart
           the router instead, which would drop its connections.
         impact: stop
+        for: any
     see-also: The router still appears in `connected routers`.
 
   - id: router-without-fingerprint
@@ -36,7 +37,7 @@ signatures:
     program: controller
     operation: connect to a controller
     texts:
-      - 'router without fingerprints connecting [id: %s], ignoring' # controller/env/broker.go
+      - {text: 'router without fingerprints connecting [id: %s], ignoring', values: [routerId]} # controller/env/broker.go
     capture: [routerId, routerName]
     meaning: >-
       The router's record has no fingerprint, so the controller sends it no policies or services. The controller
@@ -108,7 +109,7 @@ signatures:
       A standalone controller panicked on the command shown in `cmdType`. An API request fails with status 500, while
       an internal change crashes the controller.
     causes:
-      - cause: This is an OpenZiti bug, usually triggered by a corrupt database entry.
+      - cause: This is an OpenZiti bug, possibly triggered by a corrupt database entry.
         check: read the stack trace that follows the message.
     steps:
       - check: Run a database integrity check, which is read-only without `-f`.
@@ -146,14 +147,17 @@ signatures:
         confirmed-by: [no space left on device]
       - cause: This member's data had already diverged.
         check: only this member logs an error such as `not found` or `must be unique`.
+      - {id: no-index, if: {text: [unable to update raft index]}}
     steps:
       - investigate: Find the error at this index, and compare its `error` field with this controller's.
         command: '@log ziti-controller | grep ''applying log resulted in error'' | grep -wE ''index"?[:=]\[?{index}'''
         run-on: each of the other members
+      - investigate: Find the `index` in the preceding `applying log resulted in error` line.
+        for: no-index
       - repair: >-
           If every member logged the same error about the request, none applied it, so correct or ignore the request.
           Repeat the comparison for each index that failed.
-      - repair: If this is the only controller, repeat the change. No further action is needed.
+      - repair: If this is the only controller, fix the reported error and repeat the change.
       - check: >-
           If another member logged a different error, or none although its log covers that time, the data may have
           diverged. Check the disk and free space as needed.
@@ -302,11 +306,9 @@ signatures:
       the bind.
     causes:
       - cause: The service's host config sets the same fixed `listenOptions.identity` for every host.
-        check: >-
-          `ziti edge list identities 'id in ["TERMINATORIDENTITY","EXISTINGIDENTITY"]'` shows two intended hosts.
+        check: '`terminatorIdentity` and `existingIdentity` are the IDs of two intended hosts.'
       - cause: The host re-enrolled as a new identity, and its old terminator remains.
-        check: >-
-          `ziti fabric list terminators 'instanceId="<instance-id>"'` shows the host's previous identity as `Host ID`.
+        check: "`existingIdentity` is the ID of the host's previous identity."
     steps:
       - check: Check whether the two identities are separate hosts or one host's old and new identities.
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
@@ -343,8 +345,8 @@ signatures:
       - {msg: {is: failed to create command}}
     capture: [index, error]
     meaning: >-
-      The cluster committed a change that this controller did not apply, so its database has diverged from the other
-      members.
+      The cluster committed a change that this controller did not apply, so its database has diverged from any
+      member that applied it.
     causes:
       - cause: This controller runs an older version than the leader.
         check: compare the Version column in `ziti agent cluster list`.

@@ -82,7 +82,7 @@ signatures:
     causes:
       - cause: The identity was deleted or re-enrolled elsewhere, and an old identity file is still in use.
         check: >-
-          `ziti edge list authenticators 'certFingerprint="FINGERPRINT"'` finds nothing. Identify the device with
+          no authenticator has the logged `fingerprint`. Identify the device with
           `openssl x509 -in cert.pem -noout -fingerprint -sha1`.
       - cause: The device was restored from a backup that predates a certificate renewal.
         check: '`ziti edge list authenticators ''identity="<id>"''` shows a newer certificate.'
@@ -140,7 +140,7 @@ signatures:
     meaning: No identity has the external ID extracted from this third-party CA certificate.
     causes:
       - cause: The identity has not been created or enrolled.
-        check: run `ziti edge list identities 'externalId="<external-id>"'`.
+        check: look for the user or device in `ziti edge list identities`.
       - cause: The CA's external ID claim extracts the wrong part of the certificate.
         check: the logged `externalId` has an unexpected format. Review the claim in `ziti edge list cas -j`.
     steps:
@@ -216,7 +216,7 @@ signatures:
       - cause: The device was offline, or its client did not renew the certificate in time.
         check: only one device is affected. Run `openssl x509 -in cert.pem -noout -dates`.
       - cause: A third-party CA issued the certificate, and it was not replaced in time.
-        check: '`1st Party` is false in `ziti edge list authenticators ''id="<authenticator-id>"''`.'
+        check: '`1st Party` is false for the logged `authenticatorId` in `ziti edge list authenticators`.'
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
@@ -263,8 +263,8 @@ signatures:
     capture: [changeContext]
     retried: {}
     meaning: >-
-      The request came through an edge router's `edge.apiProxy`, but the controller rejected the router or the client
-      certificate it forwarded.
+      The request had the headers of an edge router's `edge.apiProxy`, but the controller rejected its sender or the
+      forwarded client certificate.
     causes:
       - cause: The caller sent proxy headers but is not an enrolled router on this network.
         check: a router shown as online in `ziti edge list edge-routers` has a known certificate.
@@ -290,7 +290,7 @@ signatures:
       The certificate matches an authenticator, but the controller cannot use that record, so authentication fails.
     causes:
       - cause: The identity was deleted and left an orphaned authenticator.
-        check: '`ziti edge list authenticators ''certFingerprint="FINGERPRINT"''` fails.'
+        check: listing the authenticator with the logged `fingerprint` fails.
         if: {not-text: [failed to convert authenticator]}
       - id: wrong-type
         cause: The identity exists, but its authenticator is not stored as a certificate authenticator.
@@ -329,6 +329,7 @@ signatures:
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time.
         impact: stop
+      - confirm: Confirm that a device with a third-party certificate can authenticate.
     see-also: Affected devices cause `failed to verify client via all pools` errors.
 
   - id: login-cert-other-pool-tried

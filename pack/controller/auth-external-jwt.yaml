@@ -9,8 +9,8 @@ signatures:
     program: controller
     operation: authenticate with an identity provider
     texts:
-      - 'primary external jwt processing failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
-      - 'secondary external jwt authentication failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
+      - {text: 'primary external jwt processing failed on authentication policy [%s]: %s', values: [authPolicyId]} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
+      - {text: 'secondary external jwt authentication failed on authentication policy [%s]: %s', values: [authPolicyId]} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - external jwt authentication on auth policy is disabled # controller/model/authenticator_mod_ext_jwt.go, older releases
     unless:
       - {text: enrollAuthPolicyId} # a rejected signer update, not a rejected token
@@ -27,8 +27,7 @@ signatures:
       - {id: allowed-signers-does, if: {text: [allowed signers does not contain]}}
     steps:
       - repair: >-
-          Have the client authenticate with a method that the policy allows, such as its certificate, and send the
-          token as a second factor.
+          Have the client authenticate with a method that the policy allows, such as its certificate.
         for: not secondary-external-jwt or allowed-signers-does
       - repair: Log in at the provider whose signer the policy requires, which the error names.
         for: secondary-external-jwt
@@ -166,7 +165,7 @@ signatures:
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
         for: not claim-missing or wrong-audience or signer-not-allowed
       - repair: If the user's auth policy does not allow this signer, assign one that does.
-        command: ziti edge update identity {.name|the identity name} -P {.policy}
+        command: ziti edge update identity {.name,identityId|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
         for: not claim-missing or wrong-audience or no-identity
       - repair: If the token lacks a claim or audience that it should have, add it at the identity provider.
@@ -194,6 +193,7 @@ signatures:
       identityId: identityId
       authMethod: authMethod
       authenticatorId: authenticatorId
+      extJwtSignerId: extJwtSignerId
     harmless-note: This is expected for users who have a provider account but no access to the network.
     retried: {limit: 10m, subject: [externalId]}
     meaning: >-
@@ -201,24 +201,32 @@ signatures:
     resolved-meaning: The controller found no identity for {externalId|the credentials}.
     causes:
       - cause: The user's identity has not been created.
-        check: run `ziti edge list identities 'externalId="<external-id>"'`.
+        check: look for the user or device in `ziti edge list identities`.
       - cause: The signer reads the wrong claim, such as `sub` instead of `email`.
         check: the logged `externalId` has a different format from those in `ziti edge list identities -j`.
         after: [write-external-jwt-signer]
-      - cause: The signer matches on internal IDs instead of external IDs.
+      - id: internal-id
+        cause: The signer matches on internal IDs instead of external IDs.
         check: look at `useExternalId` in `ziti edge list ext-jwt-signers -j`.
-        confirmed-by: [identity with id … not found]
+        confirmed-by: [identity with id … not found, 'claims type [identity id]']
+        if: {not-text: [during password auth]}
       - cause: With password authentication, the username's identity was deleted.
-        check: run `ziti edge list identities 'id="<id>"'`.
+        check: no identity has the logged `identityId`.
+      - {id: by-id, if: {text: [identity with id … not found, 'claims type [identity id]']}}
     steps:
       - repair: If the user has no identity, create one.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
+        for: not internal-id
       - repair: If the user has an identity, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
-      - repair: If all users are affected, correct the signer's claims property.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim} -x
+        for: not internal-id
+      - check: Compare the logged ID with that of the user's identity.
+        command: ziti edge list identities 'true limit none'
+        for: by-id
+      - repair: If all users are affected, have the signer match the right claim against external IDs.
+        command: ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} -c {.claim} -x
         warning: >-
           users matched by the old claim or by internal ID are locked out. This also clears the signer's cached keys
           and, in 2.x, its tags.
@@ -233,6 +241,7 @@ signatures:
     texts:
       - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
       - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
+    capture: [externalJwtSignerId]
     retried: {limit: 10m}
     meaning: The controller rejected the token because the claim named by `claimsProperty` is missing or is not text.
     steps:
@@ -240,7 +249,7 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - repair: If the property is correct, configure the provider to include that claim.
       - repair: If the property is wrong, correct it.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
+        command: ziti edge update ext-jwt-signer {.signer,externalJwtSignerId|the signer name} -c {.claim}
         warning: users matched by the old claim are locked out.
     samples:
       match:
@@ -271,12 +280,12 @@ signatures:
       Authentication through this provider failed for tokens whose signing key the controller had not cached.
     causes:
       - cause: The controller could not connect to the provider.
-        check: run `curl JWKSENDPOINT` on the controller's host.
+        check: request the JWKS URL with `curl` on the controller's host.
         confirmed-by: [dial tcp, no such host, Client.Timeout, context deadline exceeded]
       - cause: The provider's TLS certificate is not trusted by the system CA store on the controller's host.
         confirmed-by: [unknown authority]
         if: {state: tls-fails}
-      - cause: The `jwksEndpoint` URL is wrong and returns an error or a web page.
+      - cause: The `jwksEndpoint` URL returns an error or a web page.
         check: run `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [status code was not 200 OK, invalid content type]
         if: {state: response-fails}
@@ -296,7 +305,7 @@ signatures:
         warning: do not restart the controller until this works; that clears its cached keys.
         for: not did-not-parse or illegal-base64-data
       - repair: >-
-          If the test cannot connect, allow the controller to reach the provider in DNS and firewalls, or restore the
+          If the test fails, allow the controller to reach the provider in DNS and firewalls, or restore the
           provider. Versions 1.6.20 and 2.0.3 ignore `HTTPS_PROXY`.
         for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
         risky: true
@@ -460,7 +469,7 @@ signatures:
     steps:
       - investigate: Find out who disabled the signer and why.
       - repair: If the signer was disabled by mistake, enable it.
-        command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
+        command: ziti edge update ext-jwt-signer {.signer,extJwtSignerName,tokenIssuerName|the signer name} -e
         warning: this restores access for every user of the provider. In 2.x, the update clears the signer's tags.
         risky: true
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
@@ -474,11 +483,12 @@ signatures:
     operation: authenticate with an identity provider
     texts:
       - 'audience validation failed: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
-      - token audience does not match expected audience, expected %s, got %s # controller/model/token_provider_cache.go, from 2.0.0
+      - {text: 'token audience does not match expected audience, expected %s, got %s', values: [expectedAudience]} # controller/model/token_provider_cache.go, from 2.0.0
       - could not retrieve audience values from token # controller/model/token_provider_cache.go, from 2.0.0
       - {text: "audience is missing", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
       - {text: "invalid audience", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
-    capture: [issuer, kid, tokenIssuerName, expectedAudience, tokenAudiences, audience, extJwtSignerId]
+    capture: [issuer, kid, tokenIssuerName, expectedAudience, tokenAudiences, audience, extJwtSignerId,
+      externalJwtSignerId]
     meaning: >-
       The external JWT signer expects the audience {expectedAudience,audience|in its configuration}, but the token's
       `aud` claim does not list it.
@@ -492,12 +502,12 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - repair: If the token's audience is wrong, correct it at the identity provider.
       - repair: If the signer's audience is wrong, correct it.
-        command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} -a {.audience}
+        command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} -a {.audience}
         warning: >-
           this affects every user of the signer. Never use another application's audience, because its tokens would
           then be accepted too. In 2.x, the update clears the signer's tags.
       - repair: If clients send the wrong token, set the target token to ACCESS or ID.
-        command: ziti edge update ext-jwt-signer {extJwtSignerId|the signer name} --target-token {.access|ACCESS or ID}
+        command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} --target-token {.access|ACCESS or ID}
         warning: >-
           a wrong value locks out every user of the signer once their clients refresh it. In 2.x, the update clears
           the signer's tags.
@@ -575,25 +585,27 @@ signatures:
       The controller could not update its cache of signers. Unless the signer was being deleted, authentication
       through it may fail until the controller reloads it.
     causes:
-      - cause: An older version created the signer without an issuer.
+      - cause: The signer has no issuer.
         check: run `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [issuer is nil]
-      - cause: The database was unreadable.
+      - id: unreadable
+        cause: The database was unreadable.
         check: read the `error` field.
         if: {not-text: [issuer is nil]}
     steps:
       - check: Check that the signer has an issuer. If it was just deleted, no action is needed.
         command: ziti edge list ext-jwt-signers -j
       - repair: If the issuer is missing, set it.
-        command: ziti edge update ext-jwt-signer '{name}' -l {.issuer}
+        command: ziti edge update ext-jwt-signer '{name,extJwtId|the signer name}' -l {.issuer}
         warning: >-
           use only your own provider's issuer, because its tokens will grant network access. In 2.x, the update clears
           the signer's tags.
       - repair: >-
           If a database read failed, fix the database or disk, then save the signer with its current name to force a
           reload.
-        command: ziti edge update ext-jwt-signer '{name}' -n '{name}'
+        command: ziti edge update ext-jwt-signer '{name,extJwtId|the signer name}' -n '{name|the signer name}'
         warning: in 2.x, the update clears the signer's tags.
+        for: unreadable
       - repair: If the signer still does not load, restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
