@@ -56,3 +56,19 @@ func TestPack_FramesMatchInAnyModuleVersion(t *testing.T) {
 		t.Errorf("only %d rules were checked", checked)
 	}
 }
+
+func TestKnownCrash_PlanStartsTheProcess(t *testing.T) {
+	t.Parallel()
+	for id, unit := range map[string]string{"defect-ziti-2055": "ziti-controller", "defect-ziti-3444": "ziti-router"} {
+		log := goLine("08:00:00", "info", "serving") + traceOf(builtInPack(t).Signature(id), "")
+		_, out, _ := runZlog(t, log, "diagnose")
+		checkText(t, out, `1\. If the process is still down.* systemctl start `+unit, "")
+	}
+}
+
+func TestDump_NamesTheBugThatItResembles(t *testing.T) {
+	t.Parallel()
+	_, stack, _ := strings.Cut(traceOf(builtInPack(t).Signature("defect-ziti-3277"), ""), "\n")
+	_, out, _ := runZlog(t, "SIGQUIT: quit\nPC=0x47a3c1 m=0 sigcode=0\n"+stack, "diagnose")
+	checkText(t, out, "openziti/ziti#3277", "")
+}

@@ -115,6 +115,10 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 			goLine("08:00:00", "error", "could not parse versions 22.04.1: Minor number must not contain leading zeroes"),
 			`osRelease=="22\.04\.1"`, "<version>",
 		},
+		"a command has no unit": {
+			"error: failed writing bundle web within CA lab to the local filesystem: mkdir /srv/pki: read-only file system\n",
+			"findmnt -T /srv/pki", "systemctl",
+		},
 		"a unit": {
 			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",
 			"journalctl -u ziti-router@b ", "<unit>|MY_UNIT",

@@ -59,3 +59,15 @@ func stepTemplates(sig *rules.Signature) (texts []string) {
 	}
 	return texts
 }
+
+func TestCauseChecks_HaveLoggedValues(t *testing.T) {
+	t.Parallel()
+	for msg, want := range map[string]string{
+		"service 'wiki' not found in ziti network":                                     `list services 'name="wiki"'` + "`",
+		"failed to close backup database file a: close /srv/a.db: disk quota exceeded": "`df -i /srv/a.db`",
+		"failed to close backup database file a: close /srv/a;id: disk quota exceeded": "`df -i <path>`",
+	} {
+		_, out, _ := runZlog(t, "", "explain", "--verbose", msg)
+		checkText(t, out, want, "")
+	}
+}

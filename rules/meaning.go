@@ -131,8 +131,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	if r != nil {
 		m.Title, m.Summary, m.SeeAlso = Capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
-		steps, _ := at.selectSteps(at.offered(r.Steps.Get()), lineAdvice)
+		steps, _ := at.selectSteps(at.withoutServiceSteps(at.offered(r.Steps.Get())), lineAdvice)
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
+		at.fillChecks(m.Causes, r.Steps.Get())
 		namesCause = len(confirmed) > 0 || r.Class.NamesCause()
 		at.settle(string(ErrorUnknown), logic.No)
 		if r.Passing && s.hasSpecificError(at.Text) { // each platform has its own words for a failed connection
@@ -168,6 +169,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	if sig.Bug != nil {
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
 	}
+	at.fillChecks(confirmed, sig.Steps.Get())
+	at.fillChecks(possible, sig.Steps.Get())
 	at.addAdvice(m, confirmed, possible, namesCause)
 	return m
 }

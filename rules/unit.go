@@ -1,8 +1,10 @@
 package rules
 
 import (
+	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -64,4 +66,15 @@ func (l *LineContext) withOwnUnit(steps []RemediationStep) []RemediationStep {
 		st.Command = strings.ReplaceAll(st.Command, " "+unit, " {.unit|the systemd unit that runs the tunneler}")
 	}
 	return steps
+}
+
+// withoutServiceSteps drops, for the error of a command, the steps of a reason that need the unit or the data directory
+// of a service.
+func (l *LineContext) withoutServiceSteps(steps []RemediationStep) []RemediationStep {
+	if l.program != "cli" || l.knownKind() {
+		return steps
+	}
+	return slices.DeleteFunc(steps, func(st RemediationStep) bool {
+		return textutil.Intersect(placeholderNames(st.Command), []string{".unit", ".datadir"})
+	})
 }

@@ -16,7 +16,8 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     systemctl show, systemctl cat, resolvectl status, resolvectl query, docker logs, docker ps, docker inspect,
     docker compose logs, Test-NetConnection, Resolve-DnsName, Get-Content, Select-String, curl.exe, ziti edge show,
     ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor,
-    timedatectl, ziti agent cluster list, ziti agent list, kubectl get, kubectl describe, kubectl logs]
+    timedatectl, ziti agent cluster list, ziti agent list, kubectl get, kubectl describe, kubectl logs, dmesg, pgrep,
+    command -v, docker compose ps, sha256sum]
   ignore: # the client's end of a connection is never the address to test
     - '\b(?:client_)?src_addr\[[^\]]*\]'
   patterns:
@@ -44,14 +45,8 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bservice(?:Name)?(?:":|=|: ?)"(?P<service>[^"]+)"'
     - '\bservice(?:Name)?(?:=|:? )''(?P<service>[^'']+)'''
     - '\bservice(?:Name)?(?:=|: )(?P<service>[^\s\[\]",'']+)'
-    - '\bapi session\. service (?P<service>[^"(]*[^"(\s])'
-    - '\bconfig (?:of type \S+|data) for service (?P<service>[^\s":]+)(?: type |[":]|$)'
-    - '\bfailed for service (?P<service>[^,]+), intercepting '
-    - '\b(?:terminator for|may not be used for|connect hosted|unable to host) service (?P<service>[^\s":\]]+)'
-    - '\bservice (?P<service>[^\s"''\]]+) not found'
-    - '\bservice "(?P<service>[^"]+)" didn''t complete'
-    - '\b(?:open|stat|mkdir|unlink|exec) (?P<path>/[^\s:]+): '
-    - '\b(?:open|stat|mkdir|unlink|exec) (?P<file>/[^\s:]+): '
+    - '\b(?:open|l?stat|mkdir|unlink|remove|exec|read|write|sync|close|truncate|chmod|chown) (?P<path>(?P<file>(?P<dir>/[^\s:]+)?/[^\s:/]+/?)): '
+    - '\bexec: \\?"(?P<name>[\w.-]+)\\?": executable file'
 
 retry-defaults: # operations that are retried, so that occasional failures are expected
   operations:

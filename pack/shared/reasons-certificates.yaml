@@ -91,7 +91,7 @@ reasons:
         warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
         for: [tls-fails, not clock-wrong]
       - repair: Restart the process to load the renewed certificate.
-        command: '@restart {.peer-unit|the systemd unit, such as ziti-router}'
+        command: '@restart {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
         for: [tls-fails, not clock-wrong]
@@ -333,7 +333,7 @@ reasons:
     steps:
       - check: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
       - investigate: If the peer is one of yours, find the reason in its log.
-        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - check: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}

@@ -34,14 +34,14 @@ reasons:
         run-on: "{.peer|the peer's host}"
         for: [connect-fails, not others-succeed]
       - repair: If the process is not running, start it.
-        command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
+        command: '@start {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
         if: {only-for: [controller, router, cli]}
         for: [connect-fails, stopped, not others-succeed]
       - repair: If the process is not running, start it.
-        command: '@start {.peer-unit|the systemd unit, such as ziti-router}'
+        command: '@start {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: do not start a process that was stopped on purpose.
         if: {except-for: [controller, router, cli]}
@@ -129,7 +129,7 @@ reasons:
         run-on: '{.at|the affected host}'
         for: connect-fails
       - investigate: Check the peer's load and its log at that time.
-        command: 'uptime; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: 'uptime; @log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - prevent: >-
           If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
@@ -237,7 +237,7 @@ reasons:
         check: run `openssl s_client -connect <host>:<port>` from another network.
     steps:
       - investigate: Check whether the peer process exited or restarted at that time.
-        command: '@status {.peer-unit|the systemd unit, such as ziti-router}; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: '@status {.peer-unit|the systemd unit of the peer}; @log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - prevent: >-
           If the peer kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and
@@ -291,7 +291,7 @@ reasons:
         if: {text: [write /dev/stdout]}
     steps:
       - investigate: Read the peer's log to find out why it closed the connection.
-        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 
@@ -321,7 +321,7 @@ reasons:
         if: {not-text: [tcp, tls, http, https]}
     steps:
       - investigate: Read the peer's log, which is the only one that records the reason.
-        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 

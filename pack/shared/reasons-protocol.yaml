@@ -48,7 +48,7 @@ reasons:
       - cause: The peer rejected the connection for a reason that only it logs.
     steps:
       - investigate: Find the reason in the peer's log at that time.
-        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 
@@ -164,7 +164,7 @@ reasons:
         check: review the proxy's configuration and log.
     steps:
       - check: Check that the server is running, and start it if it is not.
-        command: '@status {.peer-unit|the systemd unit, such as ziti-router}'
+        command: '@status {.peer-unit|the systemd unit of the peer}'
         run-on: the server behind the proxy
       - repair: If the server is running, correct the backend address and port in the proxy's configuration.
         run-on: the proxy

@@ -31,8 +31,13 @@ reasons:
       - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}}
       - {id: listen, if: {text: [listen, bind], not-text: [listen unix]}}
     steps:
-      - check: Compare the ownership of the path with the service's user and capabilities.
-        command: sudo namei -l {.path}; systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
+      - check: Check who has access to the path.
+        command: sudo namei -l {.path}
+        run-on: '{.at|the affected host}'
+        if: {only-for: [linux, macos]}
+        for: not listen-tcp
+      - check: Check the service's user and capabilities.
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
         for: not listen-tcp
@@ -69,16 +74,21 @@ reasons:
     causes:
       - cause: The path is relative, and the service runs in a different working directory.
         check: run `systemctl show <unit> -p WorkingDirectory`.
+        if: {not-text: [open /, stat /, mkdir /]}
       - cause: The file was never created because enrollment or bootstrap did not finish.
         check: run `ls -l <dir>`.
       - cause: In a container, the volume is not mounted at that path.
         check: run `docker inspect <container>`.
         if: {only-for: [docker, kubernetes]}
     steps:
-      - check: List the directory, and check the service's working directory.
-        command: sudo ls -laH {.dir|the directory}; systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory
+      - check: List the directory.
+        command: sudo ls -laH {.dir|the directory}
         run-on: '{.at|the affected host}'
-      - repair: If the file is elsewhere, put its absolute path in the configuration.
+      - check: If the path is relative, check the service's working directory.
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory
+        run-on: '{.at|the affected host}'
+        if: {not-text: [open /, stat /, mkdir /]}
+      - repair: If the file is elsewhere, put its absolute path in the configuration or the command.
         run-on: '{.at|the affected host}'
       - repair: If the file was deleted, restore it from a backup. A private key cannot be recreated.
       - repair: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.

@@ -121,7 +121,7 @@ reasons:
         if: {state: tls-fails}
     steps:
       - investigate: Find the reason in the peer's log at that time.
-        command: '@log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
       - check: If the peer logged nothing, check whether a proxy or another server is responding at that address.
@@ -262,7 +262,7 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - investigate: Check the peer's load and its log at that time.
-        command: 'uptime; @log-since {.peer-unit|the systemd unit, such as ziti-router} "{.time}"'
+        command: 'uptime; @log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
       - check: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
