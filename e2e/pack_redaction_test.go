@@ -48,3 +48,16 @@ func TestUnknownError_NamesItsErrno(t *testing.T) {
 		t.Errorf("got %q, want ECONNRESET", got)
 	}
 }
+
+func TestReport_PartOfReplacedValueIsRedacted(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{
+		"Warning BackOff 2m kubelet Back-off restarting failed container ziti-router in pod quuxgate-5d9_quuxspace(4f1c)\n",
+		goLine("08:00:00", "error", "unable to connect controller", "token", "tls:quuxbox:8441"),
+	} {
+		_, plain, _ := runZlog(t, line, "diagnose")
+		checkText(t, plain, "Next steps.*quux", "")
+		_, redacted, _ := runZlog(t, line, "report", "-o", "json")
+		checkText(t, redacted, "remediation", "quux")
+	}
+}
