@@ -63,7 +63,7 @@ func stepTemplates(sig *rules.Signature) (texts []string) {
 func TestCauseChecks_HaveLoggedValues(t *testing.T) {
 	t.Parallel()
 	for msg, want := range map[string]string{
-		"service 'wiki' not found in ziti network":                                     `list services 'name="wiki"'` + "`",
+		"service 'wiki' not found in ziti network":                                     "<identity> wiki -q`",
 		"failed to close backup database file a: close /srv/a.db: disk quota exceeded": "`df -i /srv/a.db`",
 		"failed to close backup database file a: close /srv/a;id: disk quota exceeded": "`df -i <path>`",
 	} {

@@ -122,11 +122,13 @@ func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
 // and those for an error that does not say what is wrong are needed only if the signature has no fix.
 func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
-	at.set, at.value = s, value
 	if sig != nil {
+		unit := s.unitIn(sig, at.Text)
 		at.operation = sig.Operation
-		at.program = cmp.Or(s.programOfUnit(s.UnitIn(sig, at.Text)), at.program, sig.Program)
+		at.program = cmp.Or(s.programOfUnit(unit), at.program, sig.Program)
+		value = withLoggedUnit(value, unit)
 	}
+	at.set, at.value = s, value
 	namesCause := false // the reason does
 	if r != nil {
 		m.Title, m.Summary, m.SeeAlso = Capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()

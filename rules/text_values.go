@@ -12,9 +12,10 @@ import (
 // unnamedValue stands in Text.Values for a verb whose value no step needs.
 const unnamedValue = "_"
 
-// These patterns match a word that is a whole line, link of an error chain or content of parentheses.
+// These patterns match a word that is a whole line, link of an error chain or content of parentheses. A final
+// period belongs to the word, because OpenZiti's IDs can end in one.
 const (
-	initialWord = `^([^\s()]+?)(?:\.?$|[:,;.] |\)| \()`
+	initialWord = `^([^\s()]+?)(?:$|[:,;] |\)| \()`
 	finalWord   = `(?:^|: |\()([^\s()]+)$`
 )
 

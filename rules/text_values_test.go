@@ -12,7 +12,7 @@ func TestValuesIn_NamesTheVerbs(t *testing.T) {
 		{"between literals", "door %s rejected %s: %s", "_ x", "door 3 rejected red card: a: b", "red card"},
 		{"in quotes", "door %s is stuck", "x", `door "north" is stuck`, "north"},
 		{"a wrapper repeats the start", "door %s is stuck", "x", "cannot open door 1 (door 2 is stuck)", "2"},
-		{"at the end", "no door %s", "x", "no door a.b.", "a.b"},
+		{"at the end", "no door %s", "x", "no door a.b.", "a.b."},
 		{"at the end of parentheses", "no door %s", "x", "failed (no door a:1)", "a:1"},
 		{"before another error", "no door %s", "x", "no door a: timeout", "a"},
 		{"the end is unclear", "no door %s", "x", "no door front desk", ""},

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,13 +30,26 @@ func isGoTunneler(kind diagnosis.Kind, program string) bool {
 	return kind == diagnosis.Tunneler && (program == "tunnel" || program == "sdk")
 }
 
-// UnitIn returns the unit that a line of sig is about, or "". Only the messages of a supervisor count, since a
+// unitIn returns the unit that a line of sig is about, or "". Only the messages of a supervisor count, since a
 // program's own may quote any text.
-func (s *Set) UnitIn(sig *Signature, text string) string {
+func (s *Set) unitIn(sig *Signature, text string) string {
 	if sig.Program != "deployment" {
 		return ""
 	}
 	return s.lineValues.extract(".supervised", text)
+}
+
+// withLoggedUnit adds to some values the unit that their line names, if any. Only a capture takes precedence.
+func withLoggedUnit(value ValueFunc, unit string) ValueFunc {
+	return func(name string) string {
+		switch name {
+		case ".unit":
+			return cmp.Or(unit, value(name))
+		case "unit":
+			return cmp.Or(value(name), unit)
+		}
+		return value(name)
+	}
 }
 
 // programOfUnit returns the program that a packaged unit runs, or "".

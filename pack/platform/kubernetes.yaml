@@ -31,7 +31,7 @@ signatures:
     program: deployment
     texts:
       - Back-off restarting failed container # kubernetes 1.31
-      - Back-off restarting failed container %s in pod %s # kubernetes 1.31
+      - {text: Back-off restarting failed container %s in pod %s_%s(%s), values: [_, pod, namespace]} # kubernetes 1.31
       - CrashLoopBackOff # kubernetes 1.31
       - container is in CrashLoopBackOff # zlog collect
     meaning: A container exits soon after every start, and Kubernetes restarts it with a backoff of up to five minutes.
@@ -177,6 +177,7 @@ signatures:
     program: deployment
     texts:
       - Multi-Attach error for volume "%s # kubernetes 1.31
+      - {text: Multi-Attach error for volume "%s" Volume is already used by pod(s) %s, values: [_, old-pod]}
     harmless-note: This is expected for a few minutes after a pod moves between nodes.
     retried: {limit: 10m}
     meaning: The volume supports only one node at a time, so the new pod waits for the old one to release it.
@@ -244,7 +245,7 @@ signatures:
     severity: critical
     program: deployment
     texts:
-      - couldn't find key %s in Secret %s # kubernetes 1.31
+      - {text: couldn't find key %s in Secret %s/%s, values: [_, namespace, name]} # kubernetes 1.31
     meaning: The secret exists but does not contain the key that the pod references, so the container cannot start.
     causes:
       - id: admin-user

@@ -15,7 +15,8 @@ clues:
     connect: '(?i)x509: |\btls: [a-z]|TLS handshake|certificate verif(?:y|ication) failed|alert (?:bad |unknown |certificate )|malformed HTTP response|HTTP response to HTTPS client|connection reset by peer|hello rejected'
     response: '\[(?:GET|POST|PUT|PATCH|DELETE) /[^\]]*\]\[\d{3}\]|\b[Ss]tatus ?[Cc]ode\W{1,4}[45]\d\d\b|\b[45]\d\d (?:Bad|Unauthorized|Forbidden|Not Found|Conflict|Too Many|Internal|Service|Gateway)|the zrok controller answered|\b(?:INVALID_AUTH|UNAUTHORIZED|COULD_NOT_VALIDATE|INVALID_ENROLLMENT_TOKEN|ENROLLMENT_EXPIRED)\b'
   rejections: # responses of a running controller, so that a short excerpt with one is no brief disruption
-    credentials: '\bINVALID_AUTH\b|\b401 Unauthorized\b|authorization failed: Unauthorized'
+    credentials: '\bINVALID_AUTH\b|\b401 Unauthorized\b|authorization failed: Unauthorized|\[401\] authenticate'
+    request: '\bMETHOD_NOT_ALLOWED\b|does not allow this enrollment|exceeds the maximum accepted size'
   wrappers: # messages whose rule keeps its usual causes for an inner error that it does not mention
     connection: '(?i)connect|\bdial|reach|\bproxy|probe|handshake|upstream|resolv|\bDNS\b|\bTLS\b|circuit|\broute\b' # for a network error
     verdict: '(?i)pars(?:e|ing)|valid|decod|decrypt|unmarshal|verif' # for an unknown error, which only says where the input is wrong

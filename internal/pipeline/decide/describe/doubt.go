@@ -13,7 +13,7 @@ import (
 // describeDoubt says what the lines of an excerpt mean, and when they are harmless.
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	last := c.LastLine()
-	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, last.Capture)
+	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, loggedValues(c.Signature, last))
 	d.Title = m.Title
 	d.Summary = m.Summary
 	d.Cause = c.Signature.HarmlessNote

@@ -13,6 +13,11 @@ import (
 	"zlog/rules"
 )
 
+// loggedValues returns the values that a signature captures or names in one of its lines.
+func loggedValues(sig *rules.Signature, line *event.Match) rules.ValueFunc {
+	return rules.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text)))
+}
+
 // inferredValues returns the values that the incident of c supplies for read-only commands: when it began, an
 // affected service and identity, and the router or address that it is about, if that is only one.
 func inferredValues(c *finding.Linked) rules.ValueFunc {

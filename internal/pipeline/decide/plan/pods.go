@@ -130,6 +130,8 @@ func fillVariables(command string, pod evidence.Pod) string {
 	}
 	if pod.Context != "" { // another cluster may have a namespace of the same name
 		command = namespaceOption().ReplaceAllString(command, "$1 --context "+pod.Context+" $2")
+		logged := "-n " + pod.Namespace + " "
+		command = strings.ReplaceAll(command, "kubectl "+logged, "kubectl --context "+pod.Context+" "+logged)
 		command = strings.ReplaceAll(command, "helm --context ", "helm --kube-context ")
 	}
 	values := map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment}
