@@ -117,7 +117,7 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 		},
 		"a command has no unit": {
 			"error: failed writing bundle web within CA lab to the local filesystem: mkdir /srv/pki: read-only file system\n",
-			"findmnt -T /srv/pki", "systemctl",
+			"findmnt -O ro", "systemctl",
 		},
 		"a unit": {
 			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",

@@ -107,6 +107,9 @@ func (s *Set) findReasonText(low string) (best *reasonText, from, to int) {
 		if !ok || x.text.AtEnd && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
 			continue
 		}
+		if x.text.Generic && !containsWordsInOrder(low, x.parts) { // "unclosed" and "StateClosed" are not "closed"
+			continue
+		}
 		if best == nil || x.beats(end, best, to) {
 			best, from, to = x, start, end
 		}

@@ -17,7 +17,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     docker compose logs, Test-NetConnection, Resolve-DnsName, Get-Content, Select-String, curl.exe, ziti edge show,
     ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor,
     timedatectl, ziti agent cluster list, ziti agent list, kubectl get, kubectl describe, kubectl logs, dmesg, pgrep,
-    command -v, docker compose ps, sha256sum]
+    command -v, docker compose ps, sha256sum, printenv]
   ignore: # the client's end of a connection is never the address to test
     - '\b(?:client_)?src_addr\[[^\]]*\]'
   patterns:
@@ -47,6 +47,15 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bservice(?:Name)?(?:=|: )(?P<service>[^\s\[\]",'']+)'
     - '\b(?:open|l?stat|mkdir|unlink|remove|exec|read|write|sync|close|truncate|chmod|chown) (?P<path>(?P<file>(?P<dir>/[^\s:]+)?/[^\s:/]+/?)): '
     - '\bexec: \\?"(?P<name>[\w.-]+)\\?": executable file'
+    - '\bhttp\[(?P<host>[\w.-]+):(?P<port>\d+)' # tlsuv/src/http.c
+    - '\btls\[(?P<host>[\w.-]+)@' # tlsuv/src/tlsuv.c
+    - '\blisten (?:tcp|udp)[46]? \S*:(?P<port>\d+): '
+    - '\bdial (?:tcp|udp)[46]? (?P<ip>[\d.]+|\[[\da-f:.]+\]):\d+'
+    - '\baddress \((?P<value>[^\s()]+)\) not parsed'
+    - '\baddress (?P<value>\S+): (?:missing port|too many colons)'
+    - '\bduration \\?"(?P<value>\d[\w.]*)\\?"'
+    - '\bduplicate value ''(?P<value>[^'']+)'''
+    - '\bunknown userid (?P<uid>\d+)'
 
 retry-defaults: # operations that are retried, so that occasional failures are expected
   operations:

@@ -50,7 +50,7 @@ reasons:
         run-on: the server
         warning: back up the file first. Restarting drops the server's connections.
         for: tls-fails
-      - repair: If the CA has changed, append the new CA certificate to the identity's `ca` file.
+      - repair: If the CA has changed, append the new CA certificate to the CA bundle, such as an identity's `ca` file.
         run-on: '{.at|the affected host}'
         warning: >-
           copy the CA from the server's own files, not from the openssl output, which an attacker could have supplied.
@@ -80,9 +80,9 @@ reasons:
         check: review the dates of the whole chain with `-showcerts`.
         if: {state: tls-fails}
       - cause: The local clock is ahead.
-        check: compare `current time` in the error with the real time.
+        check: compare the host's clock with the real time.
     steps:
-      - check: Compare the certificate file's expiry date with the one in the error.
+      - check: Check the certificate file's expiry date.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
         run-on: "{.peer|the peer's host}"
         for: [tls-fails, not clock-wrong]
@@ -95,7 +95,7 @@ reasons:
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
         for: [tls-fails, not clock-wrong]
-      - repair: If `current time` in the error is wrong, correct the local clock.
+      - repair: If the local clock is wrong, correct it.
         command: '@show-clock'
         run-on: '{.at|the affected host}'
         for: clock-wrong
@@ -113,7 +113,7 @@ reasons:
       - cause: The local clock is behind, for example after a long power-off or on a device with no clock battery.
         check: run `timedatectl`.
       - cause: The issuer's clock was ahead when it signed the certificate.
-        check: the start date in the error really is in the future.
+        check: the certificate's start date really is in the future.
     steps:
       - check: Check the local clock.
         command: '@show-clock'
@@ -150,7 +150,9 @@ reasons:
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
         for: tls-fails
-      - repair: Renew or reissue the certificate. If a proxy issued it, exempt the address from TLS inspection.
+      - repair: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
+        for: tls-fails
+      - repair: If the peer's own certificate has expired, is untrusted or is missing the hostname, reissue it.
         for: tls-fails
 
   - id: certificate-withdrawn
@@ -205,9 +207,6 @@ reasons:
         command: '@inspect-certificate {.host} {.port}'
         run-on: '{.at|the affected host}'
         for: tls-fails
-      - repair: If one of the SANs resolves to this server, configure the client to dial that name instead.
-        run-on: '{.at|the affected host}'
-        for: tls-fails
       - repair: >-
           If none of them resolves to this server, reissue the server's certificate with the dialed name. For a
           controller, see `zlog rules show recipe-controller-certificate`. For a router, add the name to
@@ -218,6 +217,9 @@ reasons:
           drops the server's connections.
         for: tls-fails
         risky: true
+      - repair: If one of the SANs resolves to this server, configure the client to dial that name instead.
+        run-on: '{.at|the affected host}'
+        for: tls-fails
 
   - id: own-certificate-lacks-address
     summary: configured address is not in its own certificate's SANs
@@ -323,7 +325,7 @@ reasons:
     causes:
       - cause: This node is the server, and a browser, scanner or client does not trust it.
         check: identify the remote address; a client logs `unknown authority`, an expiry or a hostname mismatch.
-        if: {state: tls-fails}
+        if: {only-for: [controller, router], state: tls-fails}
       - cause: This node was enrolled in a different network or before a CA change.
         check: run `openssl x509 -noout -issuer` on this node's certificate.
         if: {state: tls-fails}
@@ -331,7 +333,8 @@ reasons:
         check: run `openssl x509 -noout -enddate` on it.
         if: {state: tls-fails}
     steps:
-      - check: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
+      - check: If the peer is an unknown client, ignore it; it is probably a browser or scanner.
+        if: {only-for: [controller, router]}
       - investigate: If the peer is one of yours, find the reason in its log.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         run-on: "{.peer|the peer's host}"
@@ -396,6 +399,7 @@ reasons:
     causes:
       - cause: A browser, health check, scanner or curl connected to an OpenZiti port.
         check: look at the remote address.
+        if: {only-for: [controller, router]}
       - cause: A load balancer or proxy is terminating TLS.
         check: the remote address belongs to that device.
         if: {state: tls-fails}
@@ -404,10 +408,13 @@ reasons:
         if: {state: tls-fails}
     steps:
       - check: Check the remote address; scanners and health checks can be ignored.
+        if: {only-for: [controller, router]}
+      - check: Check that the client dials the intended port, and that it is configured with a certificate.
+        if: {except-for: [controller, router]}
       - repair: If the remote address is a load balancer's or proxy's, switch that to TCP mode or TLS passthrough.
-        run-on: that device
         warning: this change drops every connection through that device.
       - prevent: Point health checks at a dedicated health check port.
+        if: {only-for: [controller, router]}
 
   - id: certificate-refused-by-macos
     summary: macOS rejected the server's certificate

@@ -137,7 +137,7 @@ reasons:
       - node is not the leader
       - leadership lost while committing log
     meaning: >-
-      The leader changed during the request. After `leadership lost while committing log`, the write may or may not
+      The controller was not the leader, or lost leadership during the request. In the second case, the write may still
       have been applied.
     causes:
       - cause: The previous leader stopped or lost contact with its peers.
@@ -198,7 +198,6 @@ reasons:
       - Too many requests to alter state have been issued
       - The requested operation took too much time to reply
       - timed out enqueuing operation
-      - '429 Too Many Requests'
     meaning: The controller cannot commit writes as fast as they arrive. Either there are too many, or its disk is slow.
     causes:
       - cause: All clients or routers are reconnecting at once, typically after a restart.
@@ -247,7 +246,7 @@ reasons:
         check: the same name appears repeatedly.
     steps:
       - check: Check whether the existing entity is the one that you need, replacing `identities` with its type.
-        command: ziti edge list identities 'name="{.name}"'
+        command: ziti edge list identities 'name="{.name,.value}"'
       - repair: If it is not, choose a different name.
 
   - id: thing-missing

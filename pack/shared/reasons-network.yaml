@@ -67,7 +67,6 @@ reasons:
       - The semaphore timeout period has expired.
       - operation did not complete in time
       - 'http2: client connection lost'
-      - {text: timed out, generic: true}
     meaning: The peer did not respond in time.
     see-also: >-
       On `dial`, the connection was never established; on `read` or `write`, an open connection stalled. `lookup NAME:
@@ -79,7 +78,7 @@ reasons:
       - cause: The target host is down, or its address is wrong or private.
         check: run `ping <host>` and `ip route get <ip>`.
         if: {state: connect-fails}
-      - cause: The connection was silently lost to a NAT timeout, a VPN change, sleep or an overloaded peer.
+      - cause: An open connection stalled, as happens with a NAT timeout, a VPN change, sleep or an overloaded peer.
         check: the peer logs nothing at that time.
         if: {text: [read, write]}
       - cause: An MTU problem is dropping large packets.
@@ -99,6 +98,28 @@ reasons:
         risky: true
       - repair: If the target is not listening, start it or correct the address.
         for: connect-fails
+
+  - id: udp-timed-out
+    summary: UDP read timed out
+    passing: true
+    class: silence
+    owner: network
+    texts:
+      - 'read udp %s: i/o timeout'
+    meaning: No datagram arrived in time.
+    causes:
+      - cause: The peer is down, or a firewall is dropping the UDP packets.
+    steps:
+      - check: Check that the peer is running, and that the firewalls on the path pass UDP to its port.
+
+  - id: wait-timed-out # for a command or a queue as well as a connection, so only the wrapper can advise
+    summary: timed out
+    passing: true
+    class: silence
+    owner: target
+    texts:
+      - {text: timed out, generic: true}
+    meaning: The operation did not finish in time.
 
   - id: deadline-exceeded
     summary: context deadline exceeded
@@ -316,9 +337,10 @@ reasons:
         check: read the peer's log at that time.
       - cause: A load balancer or health check is probing the port.
         check: the same remote address appears at regular intervals.
+        if: {only-for: [controller, router]}
       - cause: If the message names a file, that file is truncated.
         check: run `ls -l <file>`.
-        if: {not-text: [tcp, tls, http, https]}
+        if: {not-text: [tcp, tls, http, https, channel, connection, disconnected, link]}
     steps:
       - investigate: Read the peer's log, which is the only one that records the reason.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
@@ -435,7 +457,7 @@ reasons:
     causes:
       - cause: The network was not up yet, as happens at boot.
         check: the errors stop within seconds.
-        if: {state: dns-fails}
+        if: {state: [dns-fails, just-began]}
       - cause: The DNS server is down or unreachable.
         check: run `nslookup <name> <server>` with a server from /etc/resolv.conf.
         if: {state: dns-fails}
@@ -511,7 +533,7 @@ reasons:
       - cause: The network is not up yet, or the cable, Wi-Fi or VPN is disconnected.
         check: run `ip route get <ip>`.
         if: {state: connect-fails}
-      - cause: The target is an IPv6 address, and this host has no IPv6 connectivity.
+      - cause: If the target is an IPv6 address, this host has no IPv6 connectivity.
         check: run `ip -6 route`.
         if: {state: connect-fails}
     steps:
@@ -539,7 +561,7 @@ reasons:
         check: search the configuration for the port number.
       - cause: On port 53, systemd-resolved or another DNS server is already listening.
         check: run `sudo ss -lunp "sport = :53"`.
-        if: {text: [53], only-for: [linux]}
+        if: {text: [':53: bind'], only-for: [linux]}
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {.port}'

@@ -64,7 +64,7 @@ reasons:
       - unsupported protocol scheme
     meaning: The address could not be parsed, so no connection was attempted.
     causes:
-      - cause: The address does not have the form `tls:<host>:<port>`.
+      - cause: The address does not have the form `<protocol>:<host>:<port>`, or its protocol is unknown.
         confirmed-by: [not parsed]
       - cause: The port is missing.
         confirmed-by: [missing port in address]
@@ -77,6 +77,8 @@ reasons:
         if: {text: [unsupported protocol scheme]}
       - cause: A template variable was empty, producing an address such as `tls::1280`.
       - {id: raft-peer, if: {text: [raft peer, appendEntries]}}
+      # The address is that of a terminator or of another router, so it is not in this node's configuration.
+      - {id: received, if: {text: [dial on invalid address, parsing link address, ctrl chan listener address]}}
     steps:
       - repair: >-
           Once the cluster has a leader, remove the member with this address if it is still listed, and add it as
@@ -85,14 +87,14 @@ reasons:
       - repair: Write the URL with its scheme, as `http://<host>:<port>` or `https://<host>:<port>`.
         for: unsupported-protocol-scheme
       - check: Find the address in the configuration.
-        command: grep -nF "{.address}" {.file|the configuration file}
+        command: grep -nF "{.address,.value}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
-        for: not unsupported-protocol-scheme or raft-peer
+        for: not unsupported-protocol-scheme or raft-peer or received
       - repair: >-
           Use `tls:<host>:<port>` for control channels and links, `https://<host>:<port>` for a URL, and
           `<host>:<port>` for an advertised API or edge address. Then start the process.
         run-on: '{.at|the affected host}'
-        for: not unsupported-protocol-scheme or raft-peer
+        for: not unsupported-protocol-scheme or raft-peer or received
 
   - id: value-empty
     summary: the name or path is empty
@@ -125,20 +127,23 @@ reasons:
     meaning: The connection goes through an HTTP proxy, which rejected it or could not be reached.
     causes:
       - cause: The proxy requires a username and password.
-        confirmed-by: [407, Proxy Authentication Required]
+        confirmed-by: [received 407, Proxy Authentication Required]
       - cause: The proxy does not allow this host or port.
         check: read the proxy's log.
-        confirmed-by: [403]
+        confirmed-by: [received 403]
       - cause: An obsolete proxy setting is still in effect.
         check: >-
           run `env | grep -i proxy` and `systemctl show <unit> -p Environment`, and look for `proxy` in the
           configuration.
-      - {id: needs-credentials, if: {text: ['407', Proxy Authentication Required]}}
+      - {id: needs-credentials, if: {text: [received 407, Proxy Authentication Required]}}
     steps:
       - repair: Add the proxy's username and password to the proxy setting.
         for: needs-credentials
-      - check: Find where the proxy is configured.
-        command: env | grep -i proxy; systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
+      - check: Look for the proxy setting in the environment.
+        command: printenv | grep -i proxy
+        run-on: '{.at|the affected host}'
+      - check: If the process runs as a service, look in its unit and its configuration too.
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
         run-on: '{.at|the affected host}'
       - repair: If the proxy is required, ask its administrator to allow the host and port.
       - repair: If it is not required, remove the setting and restart the process.
@@ -195,6 +200,15 @@ reasons:
       - repair: Retry in a minute. If the error persists, check the server's load and its log, or ask its operator to.
         if: {except-for: [controller, router, cli]}
 
+  - id: rate-limited
+    summary: 429 Too Many Requests
+    owner: target
+    texts:
+      - '429 Too Many Requests'
+    meaning: The server, or a proxy in front of it, is limiting the rate of requests.
+    steps:
+      - repair: Retry in a minute. If the error persists, send fewer requests, or check the server's load and its limits.
+
   - id: token-expired
     summary: token is expired
     owner: self
@@ -220,6 +234,7 @@ reasons:
         for: not enroll
       - repair: If the error came from the ziti CLI, log in again.
         command: ziti edge login {.host}:{.port} -u {.user|the username}
+        if: {only-for: [cli]}
         for: not enroll
 
   - id: token-from-the-future
@@ -253,7 +268,7 @@ reasons:
         check: the errors stop within minutes.
       - cause: The token comes from a different network or an earlier installation.
         check: find out which controller the client authenticated with.
-      - cause: A script or a client with a legacy API session sent something other than a JWT.
+      - cause: The value is not a JWT, as happens with a truncated token or that of a legacy API session.
         check: identify the sender from the logged address or identity.
         if: {text: [malformed]}
       - cause: The external JWT signer's issuer or audience does not match the identity provider's.
@@ -317,7 +332,7 @@ reasons:
         check: read its output after the exit status or in the preceding line.
       - cause: The command is incompatible with this system.
         check: run it manually.
-      - cause: The system killed the command, usually because it ran out of memory.
+      - cause: The command was killed, usually because it timed out or the system ran out of memory.
         check: run `sudo journalctl -k | grep -i oom`.
         if: {text: ['signal: killed']}
     steps:
@@ -343,14 +358,14 @@ reasons:
       - cause: The file or response is empty or truncated.
         check: run `ls -l <file>`.
         if: {text: [unexpected end]}
-      - cause: A manual edit introduced a syntax error, such as a stray comma or quote.
-        check: run `jq . <file>`.
+      - cause: A manual edit introduced a syntax error or a value of the wrong type.
+        check: run `jq empty <file>`.
     steps:
       - check: If the message names a URL, inspect its response.
         command: '@curl -ki {.url|the URL}'
         run-on: '{.at|the affected host}'
       - check: If the message names a file, check its size and syntax.
-        command: ls -l {.file}; jq . {.file} >/dev/null
+        command: ls -l {.file}; jq empty {.file}
         run-on: '{.at|the affected host}'
       - repair: Correct the URL, or restore the file from a backup.
         warning: copy the corrupt file first; an identity file may hold the only copy of a private key.
@@ -377,7 +392,7 @@ reasons:
       - check: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
         command: grep -nP '\t|\{\{|\$\{' {.file|the configuration file}
         run-on: '{.at|the affected host}'
-      - repair: Fix the line, indenting with spaces only, and start the process.
+      - repair: Fix the line, indenting with spaces only, and retry.
         run-on: '{.at|the affected host}'
 
   - id: value-of-wrong-type
@@ -420,5 +435,5 @@ reasons:
       - check: Search the configuration for the value quoted in the message.
         command: grep -nF "{.value}" {.file|the configuration file}
         run-on: '{.at|the affected host}'
-      - repair: Correct the value, using a plain number or a duration such as 30s, 5m or 24h, and start the process.
+      - repair: Correct the value, using a plain number, `true`, `false` or a duration such as 30s or 24h, and retry.
         run-on: '{.at|the affected host}'

@@ -22,25 +22,33 @@ reasons:
         check: >-
           it works when started as a service. Avoid running it manually as root, which leaves files that the service
           cannot read.
-        if: {not-text: [mkdir, listen]}
+        if: {not-text: [mkdir, stat, chdir, directory, listen], only-for: [tunneler]}
+      - cause: The user has no access to a file or directory that the process needs.
+        if: {not-text: [open, mkdir, listen, dial tcp, write udp]}
       - cause: SELinux or AppArmor blocked the operation.
         check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
         if: {only-for: [linux]}
+      - id: outbound
+        cause: A firewall rule or security policy on that host blocked the outgoing traffic.
+        if: {text: [dial tcp, write udp]}
       - {id: listen-tcp, if: {text: [listen tcp, listen udp]}}
       - {id: access-denied, if: {text: [Access is denied]}}
       - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}}
       - {id: listen, if: {text: [listen, bind], not-text: [listen unix]}}
     steps:
+      - check: Check the outbound firewall rules, and any SELinux, AppArmor or systemd restrictions on the process.
+        run-on: '{.at|the affected host}'
+        for: outbound
       - check: Check who has access to the path.
         command: sudo namei -l {.path}
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
-        for: not listen-tcp
+        for: not listen-tcp or outbound
       - check: Check the service's user and capabilities.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
-        for: not listen-tcp
+        for: not listen-tcp or outbound
       - check: Check that the user who runs the process has access to the path, or run the command as administrator.
         if: {platform: windows}
         for: access-denied
@@ -141,7 +149,7 @@ reasons:
       - check: Check for a second instance.
         command: pgrep -af ziti
         run-on: '{.at|the affected host}'
-      - repair: If it is a nonempty identity file from an earlier enrollment of the same identity, use it.
+      - repair: If the path is a nonempty identity file from an earlier enrollment of the same identity, use it.
       - repair: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
         run-on: '{.at|the affected host}'
@@ -206,17 +214,17 @@ reasons:
     see-also: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
     causes:
       - cause: Logs, event files or database snapshots have filled the disk.
-        check: run `df -h <path>` and `du -xsh <dir>/* | sort -h`.
+        check: run `df -h <dir>` and `du -xsh <dir>/* | sort -h`.
         if: {only-for: [controller]}
       - cause: Logs or other files have filled the disk.
-        check: run `df -h <path>` and `du -xsh <dir>/* | sort -h`.
+        check: run `df -h <dir>` and `du -xsh <dir>/* | sort -h`.
         if: {except-for: [controller]}
       - cause: The file system has run out of inodes.
         check: run `df -i <path>`.
         if: {only-for: [linux]}
     steps:
       - check: Find the full file system and its largest directories.
-        command: df -h {.path}; df -i {.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
+        command: df -h {.dir,.path}; df -i {.dir,.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
         run-on: '{.at|the affected host}'
       - repair: If logs or database snapshots fill the disk, trim old logs and move old snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
@@ -246,14 +254,14 @@ reasons:
     meaning: The path is on a volume that cannot be written to.
     causes:
       - cause: A container mount or systemd sandbox makes the path read-only.
-        check: run `findmnt -T <path>` and `systemctl show <unit> -p ProtectSystem -p ReadWritePaths`.
+        check: run `findmnt -O ro` and `systemctl show <unit> -p ProtectSystem -p ReadWritePaths`.
         if: {only-for: [linux]}
       - cause: The kernel remounted the volume read-only after disk errors.
         check: run `dmesg | grep -i "remount\|i/o error"`.
         if: {only-for: [linux]}
     steps:
-      - investigate: Check the kernel log for disk errors and remounts.
-        command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
+      - investigate: Check the kernel log for disk errors, and list the read-only mounts.
+        command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -O ro
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
       - repair: >-
@@ -263,7 +271,8 @@ reasons:
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
-      - repair: If there are no disk errors, configure a path that the process is allowed to write to.
+        if: {only-for: [controller, router]}
+      - repair: If there are no disk errors, make the path writable for the process, or configure one that is.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p ProtectSystem -p ReadWritePaths
         run-on: '{.at|the affected host}'
 
@@ -372,7 +381,7 @@ reasons:
     causes:
       - cause: The host is low on memory, or the process has reached its memory limit.
         check: run `free -m` and `journalctl -k | grep -i oom`.
-      - cause: Traffic exceeds what the network interface or tun device can buffer.
+      - cause: A network buffer or table was full, as when traffic exceeds what an interface or tun device can queue.
         check: the errors come in bursts.
         if: {text: [buffer space]}
       - cause: On Windows, the ephemeral ports are exhausted.

@@ -51,8 +51,10 @@ reasons:
         check: run `openssl s_client -connect <host>:<port>`.
       - cause: A scanner, health check or proxy is sending plaintext.
         check: look at the remote address.
+        if: {only-for: [controller, router]}
     steps:
       - check: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
+        if: {only-for: [controller, router]}
       - check: If this is a client, check whether the target port serves TLS.
         command: openssl s_client -connect {.host}:{.port} </dev/null
         run-on: '{.at|the affected host}'
@@ -145,11 +147,13 @@ reasons:
         check: compare the `ctrl`, `web`, `link` and `edge` ports in the configuration.
       - cause: A browser, scanner, health check or `openssl s_client` without `-alpn` connected.
         check: the remote address is unfamiliar, or the logged protocol list is empty.
+        if: {only-for: [controller, router]}
       - cause: A proxy or load balancer does not pass ALPN through.
         check: run `openssl s_client -alpn ziti-ctrl -connect <host>:<port>` both directly and through it.
         if: {state: tls-fails}
     steps:
       - check: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
+        if: {only-for: [controller, router]}
       - check: >-
           Test the port with the expected protocol: `ziti-ctrl` for a control channel, `ziti-link` for a link,
           `ziti-edge` for an SDK client or `h2` for the API.
