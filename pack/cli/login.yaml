@@ -12,8 +12,6 @@ signatures:
       - the cached certificate authority at %s no longer trusts the server at %s # ziti/cmd/edge/login.go, from 2.1.0
       - server supplied certificate authority doesn't match cached certs at %s # ziti/cmd/edge/login.go
       - 'authenticate?method=password": tls: failed to verify certificate: x509: certificate signed by unknown authority' # Go's net/http
-    capture:
-      apiAddress: {field: msg, regex: '\bhttps://([\w.-]+(?::\d+)?)'}
     meaning: >-
       The server uses a different CA bundle from the one that the CLI has for this address, which is normally cached at
       the first login.
@@ -31,7 +29,7 @@ signatures:
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
       - repair: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
-        command: ziti edge logout && ziti edge login {apiAddress|the controller host and port} -u {.username|the username}
+        command: ziti edge logout && ziti edge login {.host}:{.port} -u {.username|the username}
         warning: >-
           do not use `-y`, which accepts the certificates without prompting. An impostor that you trust would receive
           your password.
@@ -140,8 +138,8 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - {text: 'error listing %s in Ziti Edge Controller. Status code: 404 Not Found', values: [endpoint]} # ziti/util/rest.go, until 2.0.2
-      - {text: 'error listing %s. Status code: 404 Not Found', values: [endpoint]} # ziti/util/rest.go, from 2.0.3
+      - 'error listing %s in Ziti Edge Controller. Status code: 404 Not Found' # ziti/util/rest.go, until 2.0.2
+      - 'error listing %s. Status code: 404 Not Found' # ziti/util/rest.go, from 2.0.3
       - The resource requested was not found or is no longer available # foundation/errorz/messages.go
     meaning: The controller is reachable, but the resource that the CLI requested does not exist.
     causes:
@@ -193,7 +191,7 @@ signatures:
     operation: authenticate
     symptom: true
     texts:
-      - {text: 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s', values: [endpoint]} # ziti/cmd/edge/login.go, until 1.7.2
+      - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s' # ziti/cmd/edge/login.go, until 1.7.2
       - credential submission failed with status 401 # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
       - '[POST /authenticate][401] authenticateUnauthorized' # edge-api, rest_management_api_client, from 2.0.0
       - {text: The authentication request failed, generic: true} # controller/apierror/messages.go; also logged by clients
@@ -336,8 +334,6 @@ signatures:
       - failed to refresh the access token using the cached refresh token, please login again # ziti/util/identities.go, from 2.0.3
       - 'Status code: 401 Unauthorized, Server returned: %s' # ziti/util/rest.go, until 2.0.2
       - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true} # foundation/errorz/messages.go; also logged by clients
-    capture:
-      apiAddress: {field: msg, regex: '\bhttps://([\w.-]+(?::\d+)?)/(?:edge|fabric)/'}
     meaning: The controller returns the same error for an invalid API session and for an identity that lacks permission.
     causes:
       - cause: The API session timed out while idle (30 minutes by default) or was removed by the controller.
@@ -349,7 +345,7 @@ signatures:
         if: {text: [cached access token has expired, failed to refresh the access token]}
     steps:
       - repair: Log in again.
-        command: ziti edge login {apiAddress|the controller host and port} -u {.username|the username}
+        command: ziti edge login {.host}:{.port} -u {.username|the username}
       - repair: If the error recurs immediately, log in as an administrator or ask one to run the command.
 
   - id: cli-request-forbidden-on-the-way
@@ -422,7 +418,7 @@ signatures:
         command: ls -la {configDir|the directory of ziti-cli.json}
         for: not error-while-parsing
       - repair: If root owns the file, restore your ownership.
-        command: sudo chown -R "$USER" {configDir|the directory of ziti-cli.json}
+        command: sudo chown -R "$USER" {.own-dir|the directory of your own ziti-cli.json}
         run-on: the host that runs the CLI
         for: not error-while-parsing
       - repair: If the file is corrupt, move it aside and log in again.

@@ -81,7 +81,7 @@ signatures:
     program: cli
     operation: authenticate
     texts:
-      - {text: 'no session token returned from login request to %s. Received: %s', values: [endpoint]} # ziti/cmd/edge/login.go, until 1.7.2
+      - 'no session token returned from login request to %s. Received: %s' # ziti/cmd/edge/login.go, until 1.7.2
     meaning: >-
       The login request reached something other than the controller's authentication endpoint, such as its health
       check.
@@ -203,7 +203,7 @@ signatures:
     program: cli
     operation: call the controller's API
     texts:
-      - {text: 'unable to parse response from %s. Server returned: %s', values: [endpoint]} # ziti/util/rest.go
+      - 'unable to parse response from %s. Server returned: %s' # ziti/util/rest.go
     meaning: The request returned a success status, but the body was not a controller API response.
     causes:
       - cause: A proxy returned a web page, or a wrong path led to the console.

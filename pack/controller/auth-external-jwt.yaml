@@ -468,8 +468,8 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - investigate: Find out who disabled the signer and why.
-      - repair: If the signer was disabled by mistake, enable it.
-        command: ziti edge update ext-jwt-signer {.signer,extJwtSignerName,tokenIssuerName|the signer name} -e
+      - repair: If {extJwtSignerName,tokenIssuerName|the signer} was disabled by mistake, enable it.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
         warning: this restores access for every user of the provider. In 2.x, the update clears the signer's tags.
         risky: true
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.

@@ -64,7 +64,7 @@ signatures:
       - check: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
       - repair: If the identity should have a password but has none, create one.
-        command: ziti edge create authenticator updb {.identity} {username|the username}
+        command: ziti edge create authenticator updb {.identity} {.new-username|the username}
       - check: If even `admin` is unknown, check the startup log to find out why the database is empty.
         run-on: the controller's host
         warning: do not initialize this controller if the network has others. That would bootstrap a second cluster.

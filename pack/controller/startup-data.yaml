@@ -48,7 +48,7 @@ signatures:
         run-on: the controller's host
         for: not no-directory
       - repair: Restore the service user's ownership or free disk space, then restart the controller.
-        command: 'sudo chown -R --reference={.datadir,directory|the cluster.dataDir path} {.datadir,directory|the cluster.dataDir path} && @restart ziti-controller'
+        command: 'sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete

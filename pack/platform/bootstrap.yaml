@@ -11,8 +11,6 @@ signatures:
       - sudo /opt/openziti/etc/controller/bootstrap.bash # dist/dist-packages/linux/openziti-controller/bootstrap.bash
       - sudo /opt/openziti/etc/router/bootstrap.bash # dist/dist-packages/linux/openziti-router/bootstrap.bash
       - Bootstrap exited with code %s. # dist/dist-packages/linux/openziti-controller/postinstall.bash
-    capture:
-      answers: {field: msg, regex: 'bootstrap\.bash (/\S*/tmp\.\w+)$'}
     meaning: >-
       The package is installed, but its config and certificates may be incomplete. The script printed the path to its
       saved answers and a command to resume.
@@ -29,17 +27,17 @@ signatures:
       - repair: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
           `controller`. The script keeps an existing config.yml, so correct a wrong address there too.
-        command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {answers|the answers file}
+        command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file that the script printed}
         run-on: the host
         for: not controller
       - repair: >-
           Fix the error and rerun the controller's script with the saved answers. The script keeps an existing
           config.yml, so correct a wrong address there too.
-        command: sudo DEBUG=1 /opt/openziti/etc/controller/bootstrap.bash {answers|the answers file}
+        command: sudo DEBUG=1 /opt/openziti/etc/controller/bootstrap.bash {.answers|the answers file that the script printed}
         run-on: the host
         for: not maybe-router
       - repair: Delete the answers file once the bootstrap succeeds.
-        command: sudo rm {answers|the answers file}
+        command: sudo rm {.answers|the answers file that the script printed}
         run-on: the host
         warning: >-
           the answers file and `DEBUG=1` output can contain the admin password or the router's JWT, so do not share

@@ -209,8 +209,8 @@ signatures:
       - cause: A file that belongs next to the Compose file was moved or never downloaded.
         check: run `ls -ld` on the path in the error.
     steps:
-      - repair: If the host path is an empty directory, remove it.
-        command: sudo rmdir {host-path|the host path in the message}
+      - repair: If {host-path|the host path} is an empty directory that should be a file, remove it.
+        command: sudo rmdir {.empty-dir|that directory}
         run-on: the container host
       - repair: Put the correct file at that path and start the container.
         command: docker compose up -d
@@ -338,7 +338,7 @@ signatures:
         warning: >-
           if no mount covers the data directory, save it with `docker cp` before removing anything.
       - repair: If its data is in a volume, remove the old container, then start the new one with the same volume.
-        command: docker rm {container}
+        command: docker rm {.old-container|the name of the old container}
         run-on: the container host
         warning: >-
           confirm that the container is your old OpenZiti one. Removing it deletes any data that is not in a volume.

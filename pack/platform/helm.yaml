@@ -76,13 +76,13 @@ signatures:
         check: read the rest of the error.
       - {id: uninstalled, if: {text: [has been uninstalled]}}
     steps:
-      - check: If the release is a controller, check that it is running after the rollback.
+      - check: If {helm-release|the release} is a controller, check that it is running after the rollback.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
         for: not uninstalled
       - repair: >-
           If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
           readiness failure.
-        command: helm -n {.namespace} upgrade {helm-release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        command: helm -n {.namespace} upgrade {.controller-release|the Helm release of the controller} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the volume or the database. See `older-program-on-newer-database`.
         for: not uninstalled
       - repair: >-

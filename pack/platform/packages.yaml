@@ -270,8 +270,10 @@ signatures:
     program: deployment
     operation: enroll an identity
     texts:
-      - {text: 'WARN: skipping unreadable JWT file in %s', values: [file]} # package/systemd/ziti-edge-tunnel.sh.in
+      - 'WARN: skipping unreadable JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
+    capture: # chown must not get a path outside the package's directory
+      file: {field: msg, regex: 'JWT file in (/opt/openziti/etc/identities/[^/]+\.jwt)$'}
     meaning: That identity was not enrolled. Other identities are unaffected.
     causes:
       - id: unreadable
@@ -283,7 +285,7 @@ signatures:
         if: {text: [skipping empty]}
     steps:
       - repair: Make `ziti` the owner of the JWT file, and restart the tunneler.
-        command: 'sudo chown ziti:ziti {.file|the path of the JWT file} && @restart ziti-edge-tunnel'
+        command: 'sudo chown ziti:ziti {file|the path of the JWT file} && @restart ziti-edge-tunnel'
         run-on: the client
         warning: >-
           the restart drops all OpenZiti connections on the host. To avoid it, pass the file's contents to

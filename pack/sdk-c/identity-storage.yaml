@@ -149,8 +149,10 @@ signatures:
           Windows, the form `pkcs11:///C:/...`.
         warning: a wrong PIN in the URI can lock the token, because every start retries it.
         for: uri-invalid
-      - check: Check that the token is connected and contains the key.
-        command: pkcs11-tool --module {.driver|the PKCS11 driver library} --login --list-objects
+      - check: >-
+          Check that the token is connected and contains the key. Use {driver|the driver in the key URI} only if you
+          installed it, because this command runs its code.
+        command: pkcs11-tool --module {.module|the PKCS11 driver library} --login --list-objects
         run-on: the client
         warning: repeated attempts with a wrong PIN can lock the token.
       - repair: If the key is no longer on the token, re-enroll the device with a new enrollment token.

@@ -25,7 +25,8 @@ signatures:
       path:
         - {field: msg, regex: 'identity\[([^\]]*[/\\][^\]]+)\] failed to load'}
         - {field: msg, regex: identifier=(.+)$}
-      file: {field: msg, regex: 'identity\[(/[^\]]+\.json)\] failed to load'}
+      # chown must not get a path outside the package's directory.
+      file: {field: msg, regex: 'identity\[(/opt/openziti/etc/identities/[^/\]]+\.json)\] failed to load'}
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
     meaning: 'The identity was not loaded, so the tunneler is running without its services.'
     resolved-meaning: 'The identity was not loaded, so the tunneler ran without its services.'

@@ -370,7 +370,7 @@ signatures:
         for: not corrupt or failed-scan-directory
       - repair: >-
           If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
-        command: sudo mv {.file|the identity file} {.other-folder|another directory}/
+        command: sudo mv {.corrupt-file|the corrupt identity file} {.other-folder|another directory}/
         run-on: the affected host
         warning: do not delete the file; it may hold the only copy of the private key.
         for: [corrupt, not failed-scan-directory]

@@ -275,7 +275,7 @@ signatures:
     program: zrok
     operation: handle a request
     texts:
-      - {text: "error sending verification email for '%s'", values: [email]} # zrok/controller/invite.go
+      - "error sending verification email for '%s'" # zrok/controller/invite.go
       - error sending reset password email for '%s' # zrok/controller/resetPasswordRequest.go
       - "'email' and 'registration' configuration missing; skipping registration email" # zrok/controller/invite.go
     capture: [error]
