@@ -318,24 +318,34 @@ func TestReasoning_RouterThatRestartsIntoAnOutage(t *testing.T) {
 	}
 }
 
+func startsRouter(s diagnosis.Step) bool { return strings.Contains(s.Command, "start ziti-router") }
+
 func TestReasoning_OnlineRouterLeavesThePolicy(t *testing.T) {
 	t.Parallel()
 	messages := readRowFile[string](t, "messages")
 	for last, isPolicy := range map[string]bool{"09:30 router-runs": true, "08:30 router-runs": false} {
 		f := rowFixture{Logs: map[string][]string{
-			"anna": {"07:00 tunneler-starts anna er1", "07:00 intercepts wiki", "09:01..09:20 no-terminator wiki"},
-			"db1": {
-				"07:00 tunneler-starts db1 er2", "07:00 hosts wiki", "08:00..08:10 dial-arrives wiki",
-				"09:00..09:20/20s no-router-assigned",
-			},
-			"er2": {"07:00 router-starts er2", last},
+			"anna": {"07:00 tunneler-starts anna er2", "07:00 intercepts wiki", "09:01..09:20 router-unavailable wiki"},
+			"db1":  {"07:00 tunneler-starts db1 er2", "07:00 hosts wiki", "08:00..08:10 dial-arrives wiki"},
+			"er2":  {"07:00 router-starts er2", last},
 		}}
 		d := firstFinding(t, f.files(t, messages))
-		startsRouter := slices.ContainsFunc(d.Remediation,
-			func(s diagnosis.Step) bool { return strings.Contains(s.Do, "start it") })
-		if strings.Contains(d.Headline, "policies no longer allow") != isPolicy || startsRouter == isPolicy ||
+		if slices.ContainsFunc(d.Remediation, startsRouter) == isPolicy ||
 			strings.Contains(d.Summary, "er2, was still online") != isPolicy {
 			t.Errorf("er2 ends with %q: %s\n%s\n%+v", last, d.Headline, d.Summary, d.Remediation)
 		}
+	}
+}
+
+// The controller returns NO_EDGE_ROUTERS_AVAILABLE without checking whether any router is online.
+func TestReasoning_UnassignedRouterIsAlwaysThePolicy(t *testing.T) {
+	t.Parallel()
+	f := rowFixture{Logs: map[string][]string{
+		"db1": {"07:00 tunneler-starts db1 er2", "07:00 hosts wiki", "09:00..09:20/20s no-router-assigned"},
+		"er2": {"07:00 router-starts er2", "08:30 router-runs"},
+	}}
+	d := firstFinding(t, f.files(t, readRowFile[string](t, "messages")))
+	if !strings.HasSuffix(d.Headline, ": no policy allows one") || slices.ContainsFunc(d.Remediation, startsRouter) {
+		t.Errorf("%s\n%+v", d.Headline, d.Remediation)
 	}
 }

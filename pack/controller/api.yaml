@@ -119,6 +119,8 @@ signatures:
     severity: error
     when:
       - {oidc_error.type: {exists: true}, hint: oidc_error, level: [warning, error, fatal, panic]}
+    unless:
+      - {oidc_error.parent: request not found} # oidc-request-not-found
     harmless-note: >-
       This is expected when a client sends an invalid request, such as one with an unknown client ID or no redirect
       URI.
@@ -126,8 +128,6 @@ signatures:
     causes:
       - cause: A misconfigured client, scanner or test sent the request.
         confirmed-by: [client not found, missing redirect_uri]
-      - cause: The OIDC flow began on another controller or before a restart.
-        if: {text: [request not found]}
     remedy: If real users cannot log in, read the error logged for their attempts. Otherwise, no action is needed.
     samples:
       match:
@@ -136,11 +136,13 @@ signatures:
         - '{"time":"2026-11-22T20:00:40.120Z","level":"ERROR","msg":"request error","oidc_error":{"parent":"client not found","description":"client not found","type":"server_error"}}'
       no-match:
         - '{"file":"github.com/openziti/ziti/controller/env/security_ctx.go:480","func":"github.com/openziti/ziti/controller/env.(*SecurityCtx).verifyOidcCertPoP","level":"warning","msg":"OIDC cert PoP failed: no client certificate presented","time":"2026-11-22T20:00:39.842Z"}'
+        - '2026/11/22 20:00:40 ERROR request error oidc_error.parent="request not found" oidc_error.type=server_error'
 
   - id: oidc-request-not-found
     title: OIDC authentication request not found on this controller
     category: api
     severity: warning
+    finding: true
     when:
       - {error: {is: request not found}, level: [warning, error, fatal, panic]}
       - {oidc_error.parent: request not found, level: [warning, error, fatal, panic]}

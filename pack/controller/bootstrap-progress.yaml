@@ -23,7 +23,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (refusing to bootstrap a new cluster: node is already connected to 1 cluster peer(s) [tls:127.0.2.1:6262]; this node should join the existing cluster (e.g. ''ziti agent cluster add'' from a current member), not initialize a new one))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
-        - '{"error":"refusing to bootstrap a new cluster: node is already connected to 2 cluster peer(s) [tls:127.0.2.1:6262 tls:127.0.2.3:6262]; this node should join the existing cluster","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:33:06.328Z"}'
+        - '{"error":"unable to bootstrap cluster (refusing to bootstrap a new cluster: node is already connected to 2 cluster peer(s) [tls:127.0.2.1:6262 tls:127.0.2.3:6262]; this node should join the existing cluster)","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T19:33:06.328Z"}'
       no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:795","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"bootstrapping cluster","time":"2026-11-22T19:45:30.091Z"}'
 
@@ -95,7 +95,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (node did not bootstrap in time))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
-        - '{"error":"unable to bootstrap cluster (node did not bootstrap in time)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:33:06.328Z"}'
+        - '{"error":"unable to bootstrap cluster (node did not bootstrap in time)","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T19:33:06.328Z"}'
       no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:807","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:45:30.191Z"}'
 

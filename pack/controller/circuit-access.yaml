@@ -59,7 +59,11 @@ signatures:
     texts:
       - invalid edge router for session # controller/handler_edge_ctrl/errors.go
       - {text: 'edge router %s may not be used for service %s by identity %s: %s', values: [router-name, service, identity]} # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
-    capture: [routerId, operation, error]
+    capture:
+      routerId: routerId
+      operation: operation
+      error: error
+      hosted-service: service
     harmless-note: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
     retried: {subject: [error]}
     meaning: >-
@@ -77,16 +81,17 @@ signatures:
         check: >-
           the router's tunneler hosts or intercepts the service, and the router is missing from `ziti edge list service
           edge-routers SERVICE`.
-        confirmed-by: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]
-      - {id: tunnel-create, if: {text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel]}}
+        confirmed-by: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel, controller rejected create terminator]
+      - {id: tunnel-create, if: {text: [tunnel.create, createTunnelTerminatorV2Handler, xgress_edge_tunnel, controller rejected create terminator]}}
       - {id: service-has-router, if: {text: [policy links the], not-text: [no service edge router policy links]}}
       - {id: identity-has-router, if: {text: [policy links the], not-text: [no edge router policy links]}}
+      - {id: rejected-terminator, if: {text: [controller rejected create terminator]}}
     steps:
       - check: Check which of the two lists is missing the router.
         command: ziti edge list service edge-routers {.service} 'limit none'; ziti edge list identity edge-routers {.identity} 'limit none'
         for: [not tunnel-create, no-router-policy]
       - repair: If the service does not have the router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId,router-name}
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service,hosted-service} --edge-router-roles @{routerId,router-name}
         risky: true
         for: [tunnel-create or any, not service-has-router]
       - repair: If the identity does not have the router, create an edge router policy.
@@ -95,6 +100,9 @@ signatures:
         risky: true
       - investigate: Find out who changed an edge router policy, a service edge router policy or a role attribute.
         for: resolved
+      - confirm: After 3 minutes, confirm that the router has a terminator for the service.
+        command: ziti edge list terminators 'service.name="{.service,hosted-service}"'
+        for: rejected-terminator
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
@@ -157,7 +165,11 @@ signatures:
     operation: run a router's tunneler
     texts:
       - tunneling not enabled # controller/handler_edge_ctrl/errors.go
-    capture: [routerId, operation, error]
+    capture:
+      routerId: routerId
+      operation: operation
+      error: error
+      router-name: router
     meaning: The controller rejects the router's built-in tunneler.
     causes:
       - cause: The router has a `tunnel` binding, but `--tunneler-enabled` was never set or has been turned off.
@@ -167,7 +179,7 @@ signatures:
       - repair: >-
           If the router should be a tunneler, enable tunneling. Otherwise, remove the `tunnel` listener from its
           configuration.
-        command: ziti edge update edge-router {routerId|the router name} --tunneler-enabled
+        command: ziti edge update edge-router {routerId,router-name|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.

@@ -291,15 +291,20 @@ signatures:
         check: look for the service in `ziti edge list services 'limit none'`.
       - cause: No service policy gives the identity access to the service.
         check: run `ziti edge policy-advisor identities -q` for the identity and the service.
-        if: {not-text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
+        if: {not-text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler, controller rejected create terminator]}
       - id: tunnel-create-terminator
         cause: If the service still exists, the router's identity no longer has a Bind policy for it.
         check: run `ziti edge policy-advisor identities ROUTER SERVICE -q`.
-        if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler]}
+        if: {text: [tunnel.create.terminator.v2, createTunnelTerminatorV2Handler, controller rejected create terminator]}
+      - {id: rejected-terminator, if: {text: [controller rejected create terminator]}}
     steps:
       - check: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{serviceId|the service ID}"'
         if: {unknown: serviceName}
+        for: not rejected-terminator
+      - check: Check whether the service still exists.
+        command: ziti edge list services 'name="{.service}"'
+        for: rejected-terminator
       - check: Check whether the service still exists.
         command: ziti edge list services 'name="{serviceName|the service name}"'
         if: {known: serviceName}
@@ -307,7 +312,7 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         for: [not tunnel-create-terminator, no-service-policy]
       - repair: If the service was recreated, wait a minute for the client to refresh its service list.
-        for: just-began
+        for: [just-began, not rejected-terminator]
       - repair: If the client keeps using the old ID, restart it, which drops its connections.
         run-on: the client's host
         for: not tunnel-create-terminator
@@ -315,6 +320,9 @@ signatures:
         command: ziti edge policy-advisor identities {routerId,router} {.service} -q
         for: tunnel-create-terminator
         risky: true
+      - confirm: After 3 minutes, confirm that the router has a terminator for the service.
+        command: ziti edge list terminators 'service.name="{.service}"'
+        for: rejected-terminator
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
 
   - id: dial-session-unknown-to-controller

@@ -252,10 +252,10 @@ signatures:
         if: {text: [service bus]}
       - cause: The broker credentials are wrong.
         confirmed-by: [username or password not allowed]
+        if: {not-text: [error declaring queue, error getting amqp channel]}
       - cause: The queue already exists with different properties.
         check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
-        if: {text: [error declaring queue, PRECONDITION_FAILED]}
-        confirmed-by: [PRECONDITION_FAILED]
+        if: {text: [PRECONDITION_FAILED]}
       - {id: refused, if: {text: [connection refused]}}
       - {id: password-logged, if: {text: [unable to dial amqp server at …@]}}
     steps:

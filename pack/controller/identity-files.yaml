@@ -289,17 +289,29 @@ diagnoses:
     resolved-summary: >-
       {node} could not use its identity for TLS, because its key and certificate did not match. It has since started.
     remedy:
+      - check: Find the controller, router or client at the remote address in the message.
+        if: {known: dialed}
       - check: Compare the public key hashes to find the key that matches the certificate.
         command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
-        run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+        run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
       - repair: Configure the matching key and certificate.
-        run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+        run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
         warning: back up both files first. A lost private key cannot be recovered.
       - repair: If no matching pair exists, reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        if: {unknown: dialed}
+      - repair: If no matching pair exists, re-enroll a router or client. For a controller, reissue the certificate.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
+        if: {known: dialed}
+        risky: true
+        for: any
+      - repair: Restart the process whose files you changed.
+        if: {known: dialed}
       - recipe: recipe-start
         with: {node: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'}
+        if: {unknown: dialed}
     confirm:
       - command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
         expect: two different hashes
@@ -318,4 +330,4 @@ diagnoses:
       - {confidence: certain, steps: [{see: identity-key-wrong, at: node}]}
       - {name: detected by a dialing peer, confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
       - {name: reported by its peers, confidence: likely, summary: 'Peers reject {node} because it is using the wrong key.', steps: [{see: own-key-wrong, at: node, times: 2}]}
-      - {name: detected on an incoming connection, confidence: likely, summary: '{dialed} repeatedly receives connections from a peer that is using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialed, times: 4, in: 5m}]}
+      - {name: detected on an incoming connection, confidence: likely, title: Connecting peer's private key does not match its certificate, summary: '{dialed} repeatedly receives connections from a peer that is using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialed, times: 4, in: 5m}]}

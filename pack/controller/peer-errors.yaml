@@ -129,26 +129,38 @@ signatures:
     causes:
       - cause: The peer is stopped or still starting.
         check: look at the Connected column in `ziti agent cluster list`.
-        if: {state: connect-fails}
+        if: {not-text: [no version header supplied], state: connect-fails}
       - cause: The peer's control port is unreachable from this host.
         check: run `nc -vz` with the host and port in `address`.
-        if: {state: connect-fails}
+        if: {not-text: [no version header supplied], state: connect-fails}
       - cause: The controllers reject each other's certificates or belong to different clusters.
         check: look for earlier messages with the same address or `peerId`.
+      - {id: no-version, if: {text: [no version header supplied]}}
+      - {id: answered, if: {text: ['remote error: tls', x509, no version header supplied]}}
     steps:
+      - check: >-
+          Find out which program and version listens at the peer's address. It responded, but without the version
+          that a controller sends.
+        command: '@show-ports'
+        run-on: the other host
+        for: no-version
+      - repair: If it is not the controller, free the port or correct the address. Otherwise, upgrade the controller.
+        for: no-version
       - check: Find the disconnected members.
         command: '@cluster list'
         run-on: this member, as root
       - repair: Start the peer, or restore network connectivity to it.
         command: '@start ziti-controller'
         run-on: the other host
-        for: connect-fails
+        for: [connect-fails, not answered]
       - check: If the peer does not return, find out whether it is permanently lost, and check that there is a leader.
         command: '@cluster list'
         run-on: any member, as root
+        for: not answered
       - repair: If the peer is permanently lost and the cluster has a leader, remove it.
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member, as root
+        for: not answered
         warning: >-
           copy the ID from the member list, because a wrong ID removes a healthy member.
         risky: true

@@ -345,6 +345,7 @@ diagnoses:
     cause: A missing member serves no routers or clients, and catches up when it returns.
     causes:
       - {id: restart-required, if: {text: [restart required]}}
+      - {id: no-version, if: {text: [no version header supplied]}}
     remedy:
       - restore: Unless it is meant to stay down, start the controller.
         command: '@start ziti-controller'
@@ -359,20 +360,29 @@ diagnoses:
         command: '@start ziti-controller'
         run-on: '{away.unreachable}'
         if: {known: away.unreachable}
-        for: stopped
+        for: [stopped, not no-version]
       - check: >-
           If the controller on {away.unreachable} is running, test its control port, which a firewall or route may
           block.
         command: '@test-port {away.address.host|the hostname} {away.address.port|the port}'
         run-on: '{away.witness}'
         if: {known: away.unreachable}
+        for: not no-version
+      - check: >-
+          Find out which program and version listens at the member's address. It responded, but without the version
+          that a controller sends.
+        command: '@show-ports'
+        run-on: '{away.member}'
+        for: no-version
+      - repair: If it is not the controller, free the port or correct the address. Otherwise, upgrade the controller.
+        for: no-version
       - repair: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
         command: '@cluster remove {away.id|the listed ID}'
         run-on: the leader, as root
         warning: if it starts again, it keeps requesting votes until it is stopped or added back.
         impact: remove
         member: '{away.member}'
-        for: [not restart-required, any]
+        for: [not restart-required or no-version, any]
         risky: true
       - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'

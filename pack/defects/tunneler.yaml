@@ -66,9 +66,9 @@ signatures:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#843, fixed: [0.24.0]}
-    meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
+    meaning: The panic occurs in tproxy mode when the service has no TCP intercept, and recurs at every startup.
     steps:
-      - prevent: Add `tcp` to `protocols` in the service's intercept config.
+      - repair: Add `tcp` to `protocols` in the service's intercept config, then start the tunneler.
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
   - id: defect-edge-822

@@ -16,8 +16,8 @@ signatures:
       - repair: Run `zrok2 enable <token>`.
 
   - id: defect-zrok-1229
+    same-as: defect-go-m1cpu-25
     title: zrok crashes with SIGSEGV on Apple M5 Macs
-    category: defects
     severity: critical
     program: zrok
     frames:
@@ -25,9 +25,6 @@ signatures:
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
     bug: {issue: openziti/zrok#1229, fixed: [2.0.3], conclusive: false}
-    meaning: Every `zrok` command crashes at startup, before doing any work.
-    steps:
-      - repair: Upgrade to zrok 2.0.3 or later.
 
   - id: defect-zrok-1032
     title: zrok access public panics without an oauth section

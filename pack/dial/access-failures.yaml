@@ -220,6 +220,10 @@ diagnoses:
     resolved-summary: >-
       {dial.client|The client} requested a session for {dial.services}, and got none: {dial.error|see the evidence}.
       {dial.changed| }
+    causes:
+      - id: no-common-router
+        cause: The policies give the identity and the service no edge router in common.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
@@ -228,8 +232,15 @@ diagnoses:
         command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
         risky: true
+        for: not no-common-router
+      - repair: >-
+          If it shows no common router, allow one in an edge router policy of the identity and in a service edge router
+          policy of the service.
+        risky: true
+        for: no-common-router
       - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
         command: ziti edge list posture-checks 'true limit none'
+        for: not no-common-router
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'

@@ -35,7 +35,6 @@ signatures:
         warning: this drops all connections through the tunneler, for every identity.
       - repair: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
         warning: restarting a router drops the connections through it.
-        versions: '>=2.1.0-pre1 <=2.1.0-pre2'
         for: not no-peer-key
       - repair: If the error persists, run the same version and encryption method on both ends.
         warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
@@ -305,10 +304,9 @@ signatures:
         check: run `ziti-edge-tunnel ip_dump`.
       - cause: Legitimate traffic exceeds the limit, which is 512 TCP and 512 UDP connections in official builds.
     steps:
-      - check: Find the service with the most open connections.
+      - check: Find the service with the most open connections (ziti-edge-tunnel 1.1.4 and later).
         command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
-        versions: '>=1.1.4'
       - repair: Stop the application that is holding them open, once you know what depends on it.
         run-on: the tunneler's host
       - prevent: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
@@ -342,10 +340,9 @@ signatures:
         command: "@log ziti-edge-tunnel | @search 'write delay'"
         run-on: the tunneler's host (Linux package)
         for: not slow-reader
-      - investigate: List the open connections to find the application that is reading too slowly.
+      - investigate: Find the slow application among the open connections (ziti-edge-tunnel 1.1.4 and later).
         command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
-        versions: '>=1.1.4'
         for: slow-reader
       - prevent: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 

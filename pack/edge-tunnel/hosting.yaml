@@ -76,7 +76,7 @@ signatures:
         check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [NOT_FOUND, UNAUTHORIZED]}
       - id: no-edge-routers
-        cause: The identity and service have no online edge router in common.
+        cause: The policies give the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: controller-unavailable
@@ -175,14 +175,20 @@ signatures:
         cause: The server's hostname did not resolve on the tunneler's host.
         check: run `getent hosts` with the name in the message.
         if: {text: [unknown node or service], state: dns-fails}
+      - id: denied
+        cause: The tunneler's own host denied the connection.
+        if: {text: [permission denied, operation not permitted]}
       - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
         check: compare the service's configs with the message.
         after: [write-service-config, dial-config-changed]
       - {id: no-local-port, if: {text: [address not available]}}
       - id: known-error
         if: {text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}
-      - {id: local-error, if: {not-text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}}
+      - id: local-error
+        if: {text: [permission denied, operation not permitted, too many open files, no buffer space available, not enough memory, address already in use, invalid argument]}
     steps:
+      - repair: If the connection should be allowed, permit it in that host's outbound firewall, SELinux or AppArmor.
+        for: denied
       - repair: Find out why the server is not listening, and start it.
         run-on: '{server.host|the server''s host}'
         for: [connection-refused, server-down]
@@ -199,7 +205,7 @@ signatures:
         run-on: the affected host
         for: [not name-unknown or no-local-port, connect-fails]
       - repair: If that fails, start the server or open the firewall.
-        for: [not known-error, server-down]
+        for: [not known-error or local-error, server-down]
         risky: true
       - check: >-
           If another host of the service works, compare the address to which the server's name resolves on both, and the

@@ -63,6 +63,8 @@ signatures:
     texts:
       - failed, and has been rolled back due to atomic being set # helm 3.17 pkg/action/upgrade.go:538
       - failed, and has been uninstalled due to atomic being set # helm 3.17 pkg/action/install.go:512
+      - 'Error: UPGRADE FAILED: release %s failed, and has been rolled back due to atomic being set' # in a terminal
+      - 'Error: INSTALLATION FAILED: release %s failed, and has been uninstalled due to atomic being set'
     capture:
       helm-release: {field: msg, regex: '\brelease ([\w.-]+) failed, and'}
     meaning: >-
@@ -90,6 +92,8 @@ signatures:
         for: not uninstalled
       - repair: Fix the error and install again without `--atomic`, so that failed pods remain to inspect.
         for: uninstalled
+    samples:
+      match: ['{"level":"error","msg":"Error: UPGRADE FAILED: release ctrl failed, and has been rolled back due to atomic being set: context deadline exceeded"}']
 
   - id: helm-name-in-use
     title: Helm release name is already in use

@@ -29,11 +29,14 @@ signatures:
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
       - cause: An identity file is corrupt or was copied from another host, if the crash recurs at every startup.
+      - {id: debugger, if: {text: [received signal SIGSEGV, received signal SIGABRT, Program terminated with signal]}}
     steps:
       - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: '{.at|the affected host}'
-        for: stopped
+        for: [stopped, not debugger]
+      - repair: If the program should be running and is not, start it. # it may be a command, and not a service
+        for: debugger
       - prevent: If the crash recurs, upgrade to the latest version.
       - prevent: If the latest version also crashes, save the stack trace for a bug report.
         command: sudo coredumpctl info -1

@@ -51,15 +51,15 @@ diagnoses:
     causes:
       - id: rejected-by-controller
         if:
-          text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, '(x509:']
+          text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id, '(x509:']
           not-text: ['ctrl (x509:'] # the router's own error
       - cause: The router was deleted or recreated, or its certificate was replaced.
         check: its ID is not listed, or has a different fingerprint.
         if: {not-text: [unknown authority]}
       - cause: A proxy is inspecting TLS.
         check: the issuer of the certificate that arrives is not your CA.
-        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer]}
-      - {id: router-missing, if: {text: [unenrolled router]}}
+        if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id]}
+      - {id: router-missing, if: {text: [unknown/unenrolled router, no router with id, router with id … not found]}}
     remedy:
       - check: Check the issuer of the certificate that arrives.
         command: '@inspect-certificate {.host} {.port}'

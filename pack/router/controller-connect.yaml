@@ -65,7 +65,7 @@ signatures:
       - {id: unreachable, if: {text: [connection refused, i/o timeout, no route to host]}}
       - {id: lookup, if: {text: [lookup]}}
       - {id: not-a-rejection, if: {text: [x509, dial tcp, already connected, duplicate channel, JWT format legacy sessions]}}
-      - {id: other-error, if: {not-text: [connection refused, i/o timeout, no route to host]}}
+      - {id: answered, if: {text: [already connected, duplicate channel, JWT format legacy sessions]}}
     steps:
       - repair: Upgrade the controllers to 2.x, or return the router to 1.x.
         warning: back up the database before you upgrade a controller.
@@ -77,11 +77,11 @@ signatures:
       - check: Check that the controller's port is reachable.
         command: '@test-port {.host} {.port}'
         run-on: the router's host
-        for: [not eof or lookup, connect-fails]
+        for: [not eof or lookup or answered, connect-fails]
       - repair: >-
           If the controller is running but its port is unreachable, open the port, or correct `ctrl.endpoint` and the
           router's saved endpoints file.
-        for: [not eof or lookup or other-error, connect-fails]
+        for: [not eof or lookup or answered, connect-fails]
         risky: true
       - investigate: Find out why the controller rejected the connection.
         command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"

@@ -146,6 +146,13 @@ signatures:
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
         for: key-missing
+      - repair: >-
+          If a controller's certificate was renewed while it was running, restart the controllers one at a time, so that
+          routers learn the new key (openziti/ziti#4116).
+        warning: >-
+          in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
+          and dials pause.
+        for: key-missing
       - repair: If one client keeps failing instead of re-authenticating, restart it.
         run-on: the client's host
     see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'

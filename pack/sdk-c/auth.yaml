@@ -75,7 +75,11 @@ signatures:
       - failed to get api session from ctrl[%s] api_session_state[%s] %s[%s] %s # ziti-sdk-c/library/ziti.c, until 1.0
       - no auth method configured # ziti-sdk-c/library/external_auth.c, older releases
       - unexpected OIDC response # ziti-sdk-c/library/oidc.c
-    capture: [identity, ctx, controller]
+    capture:
+      identity: identity
+      ctx: ctx
+      controller: controller
+      provider-name: {field: text, regex: 'ext_oidc\.c:\d+ \S+ oidc\[([^\]]+)\]'}
     harmless-note: >-
       A burst is expected during re-authentication if `{quote:client-connected}` follows within seconds.
       `context is disabled` is expected for disabled identities.
@@ -90,14 +94,14 @@ signatures:
         check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
         if: {text: [ziti controller is not available]}
       - cause: The controller rejected the API session or the credentials.
-        if: {text: [not authorized, UNAUTHORIZED, INVALID_AUTH]}
+        if: {text: [not authorized, UNAUTHORIZED, INVALID_AUTH], not-text: [ext_oidc.c]}
       - cause: The controller rejected the API session or the credentials, or the authentication request failed.
         if: {text: [failed to authenticate], not-text: [not authorized, UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
           The identity was deleted or disabled, its certificate is not the one on record, or its auth policy forbids
           this method.
         check: run `ziti edge list identities 'name="<identity>"' -j`.
-        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available]}
+        if: {not-text: [CONTROLLER_UNAVAILABLE, ziti controller is not available, ext_oidc.c]}
       - id: partially-authenticated
         cause: The client is waiting for an MFA code or a browser login.
         check: run `ziti-edge-tunnel tunnel_status`.
@@ -112,10 +116,19 @@ signatures:
       - id: no-auth-method
         cause: The client received an external token before it had chosen an authentication method.
         if: {text: [no auth method configured]}
+      - id: external-provider
+        cause: The request that failed went to the external identity provider.
+        if: {text: [ext_oidc.c]}
       - {id: controller-answered, if: {text: [software caused connection abort, not authorized, Unauthorized]}}
       - {id: controller-unavailable, if: {text: [CONTROLLER_UNAVAILABLE]}}
       - {id: invalid-auth, if: {text: [INVALID_AUTH]}}
     steps:
+      - check: Check that the client can reach the identity provider, and read the provider's log for the reason.
+        for: external-provider
+      - repair: Once that is fixed, log in again.
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
+        run-on: the client (with sudo on Linux)
+        for: external-provider
       - repair: Log in to the identity provider again once the client has reached the controller.
         for: no-auth-method
       - repair: Submit an MFA code or complete the browser login.
@@ -129,35 +142,35 @@ signatures:
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
-        for: [not controller-answered, connect-fails]
+        for: [not external-provider or controller-answered, connect-fails]
       - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
-        for: [not controller-down or controller-unavailable, peer-error-unknown]
+        for: [not external-provider or controller-down or controller-unavailable, peer-error-unknown]
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-        for: not controller-down or controller-unavailable
+        for: not external-provider or controller-down or controller-unavailable
       - repair: >-
           If the identity was disabled by mistake, enable it with `POST identities/<id>/enable` on the management API.
           If it was deleted by mistake, recreate it with its role attributes.
-        for: not controller-down or controller-unavailable
+        for: not external-provider or controller-down or controller-unavailable
         risky: true
       - repair: If the controller is reachable and the client does not recover, restart the client.
         warning: restarting drops the connections of all of its identities.
-        for: not invalid-auth
+        for: not external-provider or invalid-auth
       - check: Check whether the identity needs MFA or a browser login.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
-        for: not controller-down or controller-unavailable
+        for: not external-provider or controller-down or controller-unavailable
       - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: not controller-down or controller-unavailable
+        for: not external-provider or controller-down or controller-unavailable
       - repair: Enroll with the new token, using a new identity file name.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
         run-on: the client, with the tunneler running (use sudo on Linux)
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-        for: not controller-down or controller-unavailable
+        for: not external-provider or controller-down or controller-unavailable
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
@@ -262,6 +275,8 @@ signatures:
     program: sdk-c
     when:
       - {msg: '{quote:token-refresh-refused}', text: invalid_grant}
+    capture:
+      provider-name: {field: text, regex: 'ext_oidc\.c:\d+ \S+ oidc\[([^\]]+)\]'}
     produces: [api]
     harmless-note: This is expected if the device was offline for longer than the provider's session lasts.
     meaning: >-
@@ -269,7 +284,7 @@ signatures:
       authenticate until its user signs in again in a browser.
     steps:
       - repair: Sign in again.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
       - prevent: If this happens too often, lengthen the session's idle timeout at the identity provider.
     samples:
@@ -294,7 +309,10 @@ signatures:
       - canceling stale in-flight token refresh to force a new attempt # ziti-sdk-c/library/ext_oidc.c, from 1.18.5
       - 'forced session refresh did not start: %s/%s' # ziti-sdk-c/library/ziti.c
       - 'cannot refresh: auth_method was never set up' # ziti-sdk-c/library/ziti.c
-    capture: [ctx, attempt]
+    capture:
+      ctx: ctx
+      attempt: attempt
+      provider-name: {field: text, regex: 'ext_oidc\.c:\d+ \S+ oidc\[([^\]]+)\]'}
     harmless-note: Occasional failures are expected after sleep.
     retried: {limit: 10m}
     meaning: >-
@@ -312,10 +330,9 @@ signatures:
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         run-on: the client
         for: connect-fails
-      - repair: If the identity uses an identity provider, log in again.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
+      - repair: If the identity uses an identity provider, log in again (ziti-edge-tunnel 1.3 and later).
+        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer,provider-name|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.3'
     see-also: C SDK 1.18.5 fixed stuck OIDC refresh requests (openziti/ziti-sdk-c#1117).
 
   - id: client-token-has-no-lifetime
@@ -397,12 +414,9 @@ signatures:
     causes:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
-      - repair: Log in from the desktop client, or open the URL that this command prints.
+      - repair: Log in from the desktop client, or open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.3'
-      - repair: Log in from the desktop client.
-        versions: '<1.3'
 
   - id: client-browser-login-failed
     title: External OIDC login failed
@@ -452,10 +466,9 @@ signatures:
         for: signer-not-found
       - repair: Restore the client's connection to the controller, then log in again.
         for: controller-did-not
-      - repair: Log in again and complete the flow in the browser.
+      - repair: Log in again and complete the flow in the browser (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.3'
         for: redirect-uri-not
       - investigate: If the identity provider accepts the login, find out why the controller rejects the token.
         command: '@log-recent ziti-controller 10m'

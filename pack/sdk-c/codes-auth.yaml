@@ -195,10 +195,9 @@ signatures:
       - repair: If it needs MFA, submit a code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
-      - repair: If it needs a browser login, open the URL that this command prints.
+      - repair: If it needs a browser login, open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
-        versions: '>=1.3'
 
   - id: sdk-code-invalid-authenticator-type
     title: Controller cannot renew this type of authenticator
@@ -390,10 +389,8 @@ signatures:
         warning: >-
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
           approval first. In 2.x, the update clears the signer's tags.
-        versions: '>=2.0'
         risky: true
       - repair: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
-        versions: '>=2.0'
 
   - id: sdk-code-api-session-invalid
     title: Edge router rejected a refreshed API session

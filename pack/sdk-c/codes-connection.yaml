@@ -39,8 +39,11 @@ signatures:
     retried: {success: [client-reached-router], once: true}
     meaning: The identity has no usable edge router for the service, or lost the one that it was using (error -17).
     causes:
-      - cause: No online router is allowed by both an edge router policy and a service edge router policy.
+      - cause: No router is allowed by both an edge router policy and a service edge router policy.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
+      - cause: Every router that the policies allow is offline.
+        check: review the Online column of `ziti edge list edge-routers`.
+        if: {state: router-offline}
       - cause: >-
           If the line starts with `ch[N]`, that router did not answer the hello message or was removed from the
           client's list.

@@ -362,7 +362,14 @@ signatures:
         if: {text: ['failed to load key:', failed to load private key]}
       - cause: The key was deleted.
         check: the identity previously worked on this host.
+      - id: tpm-size
+        cause: This TPM cannot sign with the key, a known problem on some Windows hosts (openziti/desktop-edge-win#821).
+        if: {text: ['TPM 2.0: Structure is wrong size']}
     steps:
+      - repair: Enroll the identity again, with a new JWT and without the key store.
+        warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
+        for: tpm-size
+        risky: true
       - check: Check that the user running the client can access the key.
         run-on: the client
       - repair: If it cannot, run the client as the user who enrolled it, or grant read access to the key file.
@@ -390,6 +397,8 @@ signatures:
       - failed to generate CSR for enrollToCert # ziti-sdk-c/library/external_auth.c
       - failed to generate private key for enrollToCert # ziti-sdk-c/library/external_auth.c
       - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
+    when: # tlsuv/src/openssl/keys.c
+      - {msg: 'unsupported EC key size[2048]', file: keys.c}
     harmless-note: '`already exists` is expected when an identity is re-enrolled; the client reuses its key.'
     harmless:
       - {when: {msg: '] already exists'}}
@@ -405,7 +414,13 @@ signatures:
       - id: unsupported
         cause: This build's TLS library cannot generate PKCS#11 keys.
         if: {text: [not supported by TLS driver]}
+      - id: windows-key-store
+        cause: The key store cannot hold the key, a known problem on some Windows hosts (openziti/desktop-edge-win#852).
+        if: {text: ['unsupported EC key size[2048]', 'The parameter is incorrect']}
     steps:
+      - repair: Add the identity without the key store, an option in Desktop Edge 2.6.0 and later.
+        warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
+        for: windows-key-store
       - repair: Fix the application's `enroll_key_cb` so that it returns a private key, and enroll again.
         for: callback
       - repair: Generate the key on the token with `pkcs11-tool`, and enroll again.
@@ -416,7 +431,9 @@ signatures:
         warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
     samples:
       match:
+        - '(77)[        1.000]   ERROR tlsuv:keys.c:573 unsupported EC key size[2048]'
         - '(77)[        1.250]   ERROR tlsuv:keys.c:493 failed to open a supported key storage provider'
+      no-match: ['(77)[        1.000]   ERROR tlsuv:keys.c:573 unsupported EC key size[224]']
 
   - id: client-key-not-removed
     title: Client could not delete a key from the keychain

@@ -178,7 +178,7 @@ signatures:
         - '(77)[        1.250]   ERROR tunnel-cbs:ziti_tunnel_ctrl.c:1100 update_config_done() updated config file with new URL'
 
   - id: client-connection-not-made
-    title: Client's connection to the controller failed
+    title: Client's connection to a controller or edge router failed
     category: clients
     severity: warning
     program: sdk-c
@@ -194,20 +194,31 @@ signatures:
       - 'failed to login: CONTROLLER_UNAVAILABLE[%s](%s)' # ziti-sdk-c/library/ziti.c, until 0.20
       - 'failed to get controller version from %s' # ziti-sdk-c/library/ziti.c, until 0.20
     retried: {}
-    meaning: An API request could not connect or was interrupted, which delays authentication and service updates.
+    meaning: >-
+      A connection could not be opened or was interrupted. Without a controller, authentication and service updates are
+      delayed.
     causes:
       - cause: The host has no network connection, or its DNS server is not responding.
         check: run `getent hosts <host>`.
         if: {state: dns-fails}
-      - cause: The controller is down or has moved to a new address.
+      - cause: The server is down or has moved to a new address.
         if: {state: connect-fails}
+      - {id: any-server, if: {text: ['failed connect:']}}
     steps:
       - check: Check that the controller's hostname and port are reachable.
         command: '@test-port {.host} {.port}'
         run-on: the client
-        for: connect-fails
+        for: [not any-server, connect-fails]
       - repair: Restore DNS or the network path, or start the controller. The client retries automatically.
-    see-also: '`failed connect` is also logged for edge router connections; the next lines show which one failed.'
+        for: not any-server
+      - check: Read the lines that follow to find the controller or edge router that failed, and test its port.
+        command: '@test-port {.host} {.port}'
+        run-on: the client
+        for: any-server
+      - repair: Restore DNS or the network path, or start that server. The client retries automatically.
+        for: any-server
+      - confirm: Confirm that the client connects, and that this message stops.
+        for: any-server
 
   - id: client-identity-files-unusable
     title: Client cannot load its identity files

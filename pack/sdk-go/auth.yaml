@@ -351,9 +351,9 @@ signatures:
         risky: true
 
   - id: no-edge-router-for-identity
-    title: No online edge router is assigned to the identity and service
+    title: No edge router is assigned to the identity and service
     layer: edge
-    headline: 'No edge router is available to {subject} for {services|a service}: the routers are offline, or no policy allows one'
+    headline: 'No edge router is available to {subject} for {services|a service}: no policy allows one'
     resolved-headline: 'No edge router was available to {subject} for {duration}'
     category: tunnel
     severity: error
@@ -363,17 +363,18 @@ signatures:
       - No edge routers are assigned and online to handle the requested connection # controller/apierror/messages.go
     when:
       - {msg: {is: NO_EDGE_ROUTERS_AVAILABLE}}
-    meaning: The identity cannot dial or host the service without an online router that both are allowed to use.
-    resolved-meaning: The identity and the service had no online router that both were allowed to use.
+    # IsSharedEdgeRouterPresent in controller/model/edge_router_manager.go reads only the policies' links.
+    meaning: >-
+      The policies give the identity and the service no edge router in common, so the identity cannot dial or host the
+      service. Despite its wording, this error does not depend on whether a router is online.
+    resolved-meaning: The policies gave the identity and the service no edge router in common.
     causes:
-      - cause: The allowed routers are down or disconnected from the controller.
-        check: review the Online column of `ziti edge list edge-routers`.
-        if: {state: router-offline}
-      - cause: The router policies do not allow an online router for both.
-        check: run `ziti edge policy-advisor identities <identity> <service> -q`.
-        headline: 'No edge router is available to {subject}: the router policies no longer allow one'
+      - cause: No edge router policy gives the identity one of the service's routers.
+        check: run `ziti edge list identity edge-routers <identity>`.
+      - cause: No service edge router policy gives the service one of the identity's routers.
+        check: run `ziti edge list service edge-routers <service>`.
     steps:
-      - check: Check whether the identity and the service have an online router in common.
+      - check: Find out whether the identity or the service is missing a router.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         for: no-router-policy or router-offline
       - repair: >-
@@ -383,10 +384,6 @@ signatures:
           widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
           revokes access for others. Create another policy instead.
         risky: true
-      - repair: If an allowed router is down and was not stopped on purpose, start it.
-        command: '@start ziti-router'
-        run-on: the router's host
-        for: [router-offline, stopped]
     samples:
       match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE"}']
       no-match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE is not handled"}']

@@ -171,7 +171,7 @@ signatures:
       - cause: The client does not trust the router's certificate, or the router rejects its API session.
         check: read the preceding errors that have a `router` field.
         if: {not-text: [no edge routers available, unable to list edge routers]}
-      - cause: The controller found no online edge router that both the identity and the service can use.
+      - cause: The policies give the identity and the service no edge router in common.
         if: {text: [refresh errored … NO_EDGE_ROUTERS_AVAILABLE, unable to list edge routers … NO_EDGE_ROUTERS_AVAILABLE]}
     steps:
       - check: Check that the identity and the service have an online edge router in common.
@@ -202,6 +202,7 @@ signatures:
     operation: dial a service
     texts:
       - failed to parse url[%s] # sdk-golang/ziti/ziti.go
+      - {text: 'address (ws%s) not parsed', file: ziti/ziti.go, generic: true} # unsupported, and not malformed
     capture: [router, error]
     harmless-note: This is harmless if the client connects through another URL or router.
     harmless:

@@ -109,7 +109,7 @@ signatures:
       - cause: The router or controller is restarting or overloaded.
         check: review the Online column of `ziti edge list edge-routers`.
       - cause: The API session or service session expired and is being replaced.
-      - cause: The identity and the service have no online edge router in common.
+      - cause: The policies give the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - cause: Bind permission was revoked, in which case a lost-access message follows.
@@ -238,7 +238,6 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    operation: dial a service
     texts:
       - connection is not end-to-end-encrypted # sdk-golang/ziti/edge/network/factory.go
       - client did not send its key. connection is not end-to-end encrypted # sdk-golang/ziti/edge/network/hosting_conn.go

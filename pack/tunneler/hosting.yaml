@@ -256,6 +256,7 @@ signatures:
       terminators are preferred.
     causes:
       - cause: The backend server is down or slow.
+        check: the error is connection refused, no route to host or a timeout.
       - cause: The health check has the wrong address or expected response.
         check: run `ziti edge list service configs <service> -j`.
     steps:

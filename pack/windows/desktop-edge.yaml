@@ -19,8 +19,7 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
-      - prevent: Upgrade Ziti Desktop Edge, so that it waits a minute, if it is older than 2.5.1.1.
-        versions: '<1.3.0' # of the tunneler that it bundles
+      - prevent: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it, so that it waits a minute.
         run-on: the client
       - prevent: >-
           If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's

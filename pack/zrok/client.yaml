@@ -597,17 +597,18 @@ signatures:
       - {when: {text: context canceled}}
     retried: {}
     meaning: >-
-      Requests arrive through the share, but the connection to {server|the backend} fails. Visitors get `502 Bad
-      Gateway` or a closed connection.
+      The connection to {server|the backend} fails. If that is a share's target, visitors get `502 Bad Gateway` or a
+      closed connection.
     resolved-meaning: >-
-      Requests arrived through the share, but the connection to {server|the backend} failed. Visitors got `502 Bad
-      Gateway` or a closed connection.
+      The connection to {server|the backend} failed. If that is a share's target, visitors got `502 Bad Gateway` or a
+      closed connection.
     causes:
       - id: terminators
         cause: This is a frontend or `zrok access`, and the share is not running.
         if: {text: [terminators]}
       - id: dialing-amqp
         cause: This is the metrics bridge, and it cannot connect to its AMQP broker.
+        headline: zrok's metrics bridge cannot connect to its AMQP broker
         if: {text: ["dialing 'amqp"]}
       - id: connection-refused
         cause: Nothing accepted connections on that port.
@@ -630,6 +631,8 @@ signatures:
           If the backend has a different address, share that one. In a container, `localhost` is the container itself.
         run-on: the zrok host
         for: not terminators or dialing-amqp
+      - confirm: Confirm that the metrics bridge no longer logs this error.
+        for: dialing-amqp
 
   - id: zrok-agent-share-not-restored
     title: zrok agent failed to restart a share

@@ -88,6 +88,7 @@ dial-fails: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connec
 no-terminator: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=service id-$1 has no terminators'
 no-edge-router: 'WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.$N/x/Connecting]($1) connect timeout: no suitable edge router for service[$1]'
 no-router-assigned: 'ERROR ziti-sdk:ziti_ctrl.c:527 ctrl_body_cb() ctrl[https://ctrl1.test:1280] API request[/sessions] failed code[NO_EDGE_ROUTERS_AVAILABLE] message[No edge routers are assigned and online to handle the requested connection]'
+router-unavailable: 'ERROR ziti-sdk:connect.c:420 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect [-17/ziti edge router is not available]'
 dial-unanswered: 'WARN ziti-sdk:connect.c:386 connect_timeout() conn[0.$N/x/Connecting]($1) failed to establish connection to service[$1] in 10000ms on ch[0]'
 dial-abandoned: 'ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:$N err=-13, terminating connection'
 api-fails: 'WARN ziti-sdk:ziti_ctrl.c:179 ctrl_resp_cb() ctrl[https://ctrl1.test:1280] request[/current-identity] failed: $1'
