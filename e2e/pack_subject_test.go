@@ -119,6 +119,11 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 			"error: failed writing bundle web within CA lab to the local filesystem: mkdir /srv/pki: read-only file system\n",
 			"findmnt -O ro", "systemctl",
 		},
+		"a path under a fault": {
+			goLine("08:00:00", "error", "failed to close backup database file /backup/a.db",
+				"error", "close /backup/a.db: disk quota exceeded"),
+			"df -h /backup", "<path>|<dir>",
+		},
 		"a unit": {
 			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",
 			"journalctl -u ziti-router@b ", "<unit>|MY_UNIT",

@@ -63,9 +63,9 @@ func stepTemplates(sig *rules.Signature) (texts []string) {
 func TestCauseChecks_HaveLoggedValues(t *testing.T) {
 	t.Parallel()
 	for msg, want := range map[string]string{
-		"service 'wiki' not found in ziti network":                                     "<identity> wiki -q`",
-		"failed to close backup database file a: close /srv/a.db: disk quota exceeded": "`df -i /srv/a.db`",
-		"failed to close backup database file a: close /srv/a;id: disk quota exceeded": "`df -i <path>`",
+		"service 'wiki' not found in ziti network":                                                          "<identity> wiki -q`",
+		"failed writing bundle a within CA b to the local filesystem: write /srv/a.db: disk quota exceeded": "`df -i /srv/a.db`",
+		"failed writing bundle a within CA b to the local filesystem: write /srv/a;id: disk quota exceeded": "`df -i <path>`",
 	} {
 		_, out, _ := runZlog(t, "", "explain", "--verbose", msg)
 		checkText(t, out, want, "")
