@@ -41,3 +41,16 @@ func TestPack_SpecificRuleBeatsGeneralOne(t *testing.T) {
 		}
 	}
 }
+
+// A controller loads its configuration before it logs its banner.
+func TestRestartLoop_NamesTheErrorOfFailedStartups(t *testing.T) {
+	t.Parallel()
+	for _, failure := range []string{"no key found", "quux lattice drifted"} {
+		var log strings.Builder
+		for minute := range 30 {
+			log.WriteString(goLine(fmt.Sprintf("08:%02d:00", minute), "error", "error starting ziti-controller", "error", failure))
+		}
+		_, out, _ := runZlog(t, log.String(), "diagnose")
+		checkText(t, out, "exited repeatedly: "+failure, "OOM")
+	}
+}

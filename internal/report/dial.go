@@ -178,7 +178,7 @@ func untracedNote(n int) string {
 	if n == 0 {
 		return ""
 	}
-	return "At least " + textutil.Count(n, "dial", "dials") + " failed, with errors that name no service."
+	return "At least " + textutil.Count(n, "dial", "dials") + " failed, and could not be traced to a service."
 }
 
 // dialStatus returns the line below the headline:

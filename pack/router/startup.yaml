@@ -334,6 +334,8 @@ signatures:
       - error loading configuration # ziti-router/subcmd/run.go, older releases
       - error loading ziti-router config # ziti-router/subcmd/run.go, older releases
       - {text: "startup error", file: ziti/run/run_router.go} # older releases
+    unless:
+      - {msg: {is: error starting raft}}
     capture: [error]
     meaning: The router exited during startup.
     causes:

@@ -239,12 +239,12 @@ signatures:
       - check: Check the issuer and dates of the server's certificate.
         command: '@inspect-certificate {.host} {.port}'
         run-on: the client
-        for: tls-fails
+        for: [tls-fails, error-unknown]
       - repair: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
-        for: tls-fails
+        for: [tls-fails, error-unknown]
       - repair: If the server's own certificate has expired or is untrusted, reissue it from the network's CA.
         run-on: that controller or router
-        for: tls-fails
+        for: [tls-fails, error-unknown]
       - check: If only some clients fail, check whether they were offline during a CA rotation.
       - repair: If a client missed the rotation, re-enroll it.
         risky: true

@@ -956,3 +956,5 @@ moved:
   - {from: network-partition, to: quorum-loss, was: symptom, members: unreachable}
   - {from: go-panic, to: defect-ziti-3992, texts: [onceCloseListener]}
   - {from: zrok-service-refused, to: zrok-enable-refused, texts: [enableUnauthorized]}
+  - {from: helm-failed, to: helm-rolled-back-by-itself, texts: ['due to atomic being set']}
+  - {from: oidc-request-error, to: oidc-request-not-found, texts: ['request not found']}

@@ -920,11 +920,11 @@ recipes:
   - id: recipe-start-after-bug # begins the plan of a crash whose known bug has only steps for prevention
     title: Start a process after a known crash
     steps:
-      - restore: If the process is still down, start it. It can crash again until the next steps are done.
+      - restore: If the process is still down, start it. It can fail again until the next steps are done.
         command: '@start {unit}'
         run-on: the affected host
         if: {known: unit}
-      - restore: If the process is still down, start it. It can crash again until the next steps are done.
+      - restore: If the process is still down, start it. It can fail again until the next steps are done.
         run-on: the affected host
         if: {unknown: unit}
 

@@ -76,7 +76,7 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 			k := len(turns) - 1
 			captures := append(nodes.Fields("times", strconv.Itoa(loop.Count)), caps...)
 			var fatal *event.Match
-			if loop.Reason != "" && loop.Line.Level == event.LevelFatal {
+			if loop.Reason != "" && (loop.Line.Level == event.LevelFatal || loop.Line.Effect == effect.StartFailed) {
 				fatal = loop.Line
 				captures = append(captures, nodes.Fields("fatal", "yes", "error", loop.Reason)...)
 			}

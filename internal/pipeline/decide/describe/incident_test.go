@@ -158,9 +158,9 @@ func TestFindings_Impact(t *testing.T) {
 		{"a router is no client", statement("rejected@r1 0", inc{}, impact{}), ""},
 		{"dials are counted", counts(1, diagnosis.DialTally{Failed: 2, Dials: 5}), " (at least 2 of 5 between the first and the last failure)"},
 		{"without a total", counts(1, diagnosis.DialTally{Failed: 2}), " (at least 2)"},
-		{"dials without a service", untracedDials(&impact{UntracedDials: 1200}), "At least 1,200 dials failed, with errors that name no service."},
+		{"dials without a service", untracedDials(&impact{UntracedDials: 1200}), "At least 1,200 dials failed, and could not be traced to a service."},
 		{"a few beside many", untracedDials(&impact{UntracedDials: 3, Dials: []diagnosis.DialTally{{Failed: 40}}}), ""},
-		{"beside others", untracedDials(&impact{UntracedDials: 2, Dials: make([]diagnosis.DialTally, 1)}), "At least 2 more dials failed, with errors that name no service."},
+		{"beside others", untracedDials(&impact{UntracedDials: 2, Dials: make([]diagnosis.DialTally, 1)}), "At least 2 more dials failed, and could not be traced to a service."},
 		{"not a single one", counts(1, diagnosis.DialTally{Failed: 1}), ""},
 		{"not for only some services", counts(2, diagnosis.DialTally{Failed: 2}), ""},
 	})
