@@ -42,7 +42,7 @@ func forEachWrapper(t *testing.T, inner string, check func(sig *rules.Signature,
 }
 
 func describeLine(pack *rules.Set, sig *rules.Signature, msg string) *rules.Meaning {
-	return pack.Describe(sig, pack.ReasonFor(sig, msg), rules.LineContext{Text: msg}, func(string) string { return "" })
+	return pack.Describe(sig, pack.ReasonFor(sig, msg, msg), rules.LineContext{Text: msg}, func(string) string { return "" })
 }
 
 func confirmedCause(m *rules.Meaning) string {

@@ -124,6 +124,10 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 				"error", "close /backup/a.db: disk quota exceeded"),
 			"df -h /backup", "<path>|<dir>",
 		},
+		"a known error under a rule without texts": {
+			goLine("08:00:00", "error", "error starting raft", "error", "mmap: cannot allocate memory"),
+			"free -m", "",
+		},
 		"a unit": {
 			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",
 			"journalctl -u ziti-router@b ", "<unit>|MY_UNIT",

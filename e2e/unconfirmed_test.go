@@ -40,7 +40,7 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 
 func TestUnconfirmed_ShortExcerpts(t *testing.T) {
 	t.Parallel()
-	for _, id := range []string{"api-unhandled-error", "api-session-rejected", "host-udp-server-refuses"} {
+	for _, id := range []string{"api-session-rejected", "host-udp-server-refuses"} {
 		sample := builtInPack(t).Signature(id).Samples.Get().Match[0]
 		checkUnconfirmed(t, &diagnoseJSON(t, sample+"\n").Diagnoses[0])
 	}

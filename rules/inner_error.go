@@ -98,6 +98,14 @@ func (sig *Signature) mentions(failure string) bool {
 	return false
 }
 
+// mentionsReason reports whether sig mentions a reason in the wording that a failure has.
+func (sig *Signature) mentionsReason(r *Reason, failure string) bool {
+	failure = strings.ToLower(failure)
+	return slices.ContainsFunc(r.Texts, func(t Text) bool {
+		return strings.Contains(failure, strings.ToLower(t.Text)) && sig.mentions(t.Text)
+	})
+}
+
 func letterRuns(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r < 'a' || r > 'z' })
 }

@@ -56,7 +56,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		}
 		return nil
 	}
-	reason := s.ReasonFor(best, errorText(e))
+	reason := s.ReasonFor(best, e.Text, errorText(e))
 	if reason != nil { // a fragment that includes its error has all that the conditions ask about
 		at.partial = false
 	}
@@ -96,11 +96,15 @@ func errorText(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 // ReasonFor returns the known error, such as "connection refused", that occurs in failure, the error text of a line
 // that matches sig. It returns nil if there is none, if sig is about no failed operation, or if its text itself
 // states that error.
-func (s *Set) ReasonFor(sig *Signature, failure string) *Reason {
-	if sig.Operation == "" && (sig.Bug != nil || sig.Severity == diagnosis.Info || sig.Wrapper(failure) == "") {
+func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
+	if sig.Operation == "" && (sig.Bug != nil || sig.Severity == diagnosis.Info || sig.Wrapper(line) == "") {
 		return nil
 	}
 	r := s.InnermostReason(failure)
+	describesOneSituation := sig.Operation == "" && len(sig.Texts) == 0 // so its own words for an error fit better
+	if r != nil && describesOneSituation && sig.mentionsReason(r, failure) {
+		return nil
+	}
 	for i := range sig.When {
 		if slices.ContainsFunc(sig.When[i].Fields, func(f FieldCondition) bool {
 			return f.Field == "msg" && f.Op == OpIs && s.InnermostReason(f.Text) == r

@@ -27,8 +27,8 @@ func (t *Text) isOpen(line string) bool {
 // says more about that line.
 func (sig *Signature) Wrapper(line string) string {
 	var open, closed []string
-	for i := range sig.Texts {
-		switch t := &sig.Texts[i]; {
+	for _, message := range sig.messages() {
+		switch t := (Text{Text: message}); {
 		case !containsParts(line, t.literalParts(), false):
 		case t.isOpen(line):
 			open = append(open, t.Text)

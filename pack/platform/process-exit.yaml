@@ -313,7 +313,7 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [go-panic, go-fatal, go-oom, segv, panic-at-start, critical-command-failed], at: node, as: end}]}
-      - {name: startup failure, confidence: possible, summary: '{node} failed to start: {gave.error}', steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]}
+      - {name: startup failure, title: Controller failed to start, confidence: possible, summary: '{node} failed to start: {gave.error}', steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]}
 
   - id: process-aborted
     title: Process was terminated by a signal and dumped its goroutines
@@ -397,7 +397,7 @@ diagnoses:
     when:
       - name: fatal error
         confidence: certain
-        headline: '{node} exited repeatedly: {loop.error}'
+        headline: '{node|The process} exited repeatedly: {loop.error}'
         blame: [node]
         steps: [{see: fact:restart-loop, at: node, as: loop, where: {fatal: "yes"}}]
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}

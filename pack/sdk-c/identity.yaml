@@ -397,8 +397,7 @@ signatures:
       - failed to generate CSR for enrollToCert # ziti-sdk-c/library/external_auth.c
       - failed to generate private key for enrollToCert # ziti-sdk-c/library/external_auth.c
       - 'failed to load or generate pkcs11 key: %s' # ziti-sdk-c/library/ziti_enroll.c
-    when: # tlsuv/src/openssl/keys.c
-      - {msg: 'unsupported EC key size[2048]', file: keys.c}
+      - unsupported EC key size[2048] # tlsuv/src/openssl/keys.c
     harmless-note: '`already exists` is expected when an identity is re-enrolled; the client reuses its key.'
     harmless:
       - {when: {msg: '] already exists'}}

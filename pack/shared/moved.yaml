@@ -958,3 +958,4 @@ moved:
   - {from: zrok-service-refused, to: zrok-enable-refused, texts: [enableUnauthorized]}
   - {from: helm-failed, to: helm-rolled-back-by-itself, texts: ['due to atomic being set']}
   - {from: oidc-request-error, to: oidc-request-not-found, texts: ['request not found']}
+  - {from: defect-desktop-edge-win-852, to: client-key-not-created, texts: [unsupported EC key size]}

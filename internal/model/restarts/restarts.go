@@ -76,8 +76,10 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 			k := len(turns) - 1
 			captures := append(nodes.Fields("times", strconv.Itoa(loop.Count)), caps...)
 			var fatal *event.Match
-			if loop.Reason != "" && (loop.Line.Level == event.LevelFatal || loop.Line.Effect == effect.StartFailed) {
+			if loop.Reason != "" && loop.Line.Level == event.LevelFatal {
 				fatal = loop.Line
+			}
+			if fatal != nil || loop.Reason != "" && prev.Start == nil { // an exit before the banner is only an error
 				captures = append(captures, nodes.Fields("fatal", "yes", "error", loop.Reason)...)
 			}
 			fact := f.set.AddFact("restart-loop", n.Name, turns[k-2].At, captures,

@@ -162,7 +162,7 @@ func decisiveEvidence(d *diagnosis.Diagnosis, c *finding.Linked) (best *diagnosi
 	}
 	const maxParsed = 4
 	hasReason := func(e diagnosis.Evidence) bool {
-		return e.Signature == d.ID && c.Scope.Rules.ReasonFor(c.Signature, e.Text) == c.Reason
+		return e.Signature == d.ID && c.Scope.Rules.ReasonFor(c.Signature, e.Text, e.Text) == c.Reason
 	}
 	n := 0
 	anyError := c.Signature == nil || c.Reason == nil || !slices.ContainsFunc(d.Evidence, hasReason)
