@@ -40,7 +40,7 @@ signatures:
       - {msg: "t have a recognized type header, and no default acceptor defined"}
     meaning: >-
       A client completed TLS on the control port, but this controller does not handle its connection type. Newer
-      versions (1.6.20, 2.x) log `unknown/unenrolled router` or `router with id … not found` instead.
+      versions (1.6 from 1.6.16, and 2.x) log `unknown/unenrolled router` or `router with id … not found` instead.
     causes:
       - A peer controller dialed this one, which has no `cluster` section (`raft` before 1.4).
     remedy: >-
@@ -103,8 +103,8 @@ signatures:
       - A 2.x controller dialed an older version, in which case it retries with a smaller hello.
       - The sender has many API addresses or very large certificate headers, which can affect identical versions too.
     remedy: >-
-      Versions 1.6.16 and 2.0.0 raise the header limit from 4,192 to 16,384 bytes, so upgrade any node that is older.
-      Beyond that size, shorten the sender's list of API addresses, keeping those that clients use.
+      Versions 1.6.16 and 2.0.0 raise the header limit from 4,192 to 16,384 bytes, so upgrade any node that is older
+      or runs 1.7. Beyond that size, shorten the sender's list of API addresses, keeping those that clients use.
     samples:
       match:
         - '{"address":"tls:127.0.2.2:6262","error":"error dialing peer tls:127.0.2.2:6262: hello message too big. header len: 5230, body len: 0","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'

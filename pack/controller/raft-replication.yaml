@@ -114,7 +114,7 @@ signatures:
     harmless-note: Raft logs this error whenever it falls back to sending a snapshot.
     meaning: >-
       The follower is too far behind to catch up from the log, so the leader sends a snapshot. The follower normally
-      exits a few seconds after receiving it, to restart with the new database.
+      exits within seconds of receiving it, to restart with the new database.
     causes:
       - The follower was down or partitioned during many writes.
       - A new member joined after the log was compacted.

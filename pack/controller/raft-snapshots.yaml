@@ -10,8 +10,8 @@ signatures:
       - {msg: installing snapshot on}
       - {msg: {is: opening snapshot}}
     meaning: >-
-      The follower in `peer` is too far behind to catch up from the log. Raft 1.7.1 and earlier (OpenZiti 1.1) do not
-      log this.
+      The follower in `peer` is too far behind to catch up from the log. Versions before 1.5 do not log this, except
+      1.1.19 and 1.1.20.
     causes:
       - The follower was offline during many writes.
       - A new member joined after the log was compacted.

@@ -147,7 +147,7 @@ signatures:
       - The `cluster` section is missing or misnamed, so a clustered controller started standalone.
     remedy: >-
       Before moving to a cluster, reissue the controller's certificates from the existing CA with `--spiffe-id
-      spiffe://<domain>/controller/<id>` (CLI 1.6 or later). Follow `zlog rules show recipe-controller-certificate`.
+      spiffe://<domain>/controller/<id>` (CLI 1.2.1 or later). Follow `zlog rules show recipe-controller-certificate`.
       Append the generated domain to `additionalTrustDomains`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
@@ -176,7 +176,7 @@ signatures:
       - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
     remedy: >-
       Reissue the controller's certificates with `--spiffe-id`, following `zlog rules show
-      recipe-controller-certificate`. If the CA has no trust domain, give the full URI (CLI 1.6 or later). Do not
+      recipe-controller-certificate`. If the CA has no trust domain, give the full URI (CLI 1.2.1 or later). Do not
       replace the CA of an existing network; routers and clients trust no other.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:

@@ -259,7 +259,7 @@ signatures:
       `index` well above 0. An affected member also logs `has not yet been initialized, no default admin exists`.
 
   - id: edge-start-gave-up
-    title: Controller exited during edge initialization
+    title: Controller exited with an internal error at startup
     category: controllers
     severity: critical
     program: controller
@@ -276,13 +276,13 @@ signatures:
       - failed to create single page application factory # controller/controller.go, from 0.33.0
       - failed to create legacy ZAC factory # controller/controller.go, from 2.0.0
     capture: [enforcerName, cause]
-    meaning: An internal startup step failed, which suggests an unreadable database or a bug.
+    meaning: A required startup step failed. Possible causes include an unreadable database and a bug.
     causes:
       - cause: The database is unreadable.
-        check: read `error`.
+        check: read the logged error.
         if: {text: [could not check if a default admin exists, error initializing persistence]}
     steps:
-      - check: Read `error` or `cause`, and correct any file or setting that it names.
+      - check: Read the whole message, and correct any file or setting that it names.
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - repair: If it names neither, stop the controller and back up its data unchanged.
@@ -290,7 +290,7 @@ signatures:
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
-      - prevent: Report the message and stack trace at https://github.com/openziti/ziti/issues.
+      - prevent: Report the message and any stack trace at https://github.com/openziti/ziti/issues.
       - check: >-
           If this began with an upgrade and no `Migrated` message has followed, roll back to the last working version.
         command: "@log ziti-controller | grep 'Migrated'"
