@@ -62,6 +62,7 @@ signatures:
     steps:
       - prevent: >-
           Upgrade the controller to 0.26.9 or later. Complete the claim only if the CA is meant to use external IDs.
+          Version 0.26.9 still rejects auto-enrollment while the claim has no location.
         warning: a working claim locks out every device of the CA whose identity does not have the matching external ID.
 
   - id: defect-fabric-463
@@ -103,7 +104,7 @@ signatures:
     program: controller
     texts:
       - route status success and error code differ
-    bug: {issue: openziti/fabric#446, fixed: [0.26.1], since: '0.25.4', conclusive: false}
+    bug: {issue: openziti/fabric#446, fixed: [0.26.1], since: '0.26.0', conclusive: false}
     meaning: The message is logged even when routing succeeds.
     steps:
       - repair: Ignore this message.
@@ -122,19 +123,17 @@ signatures:
       - repair: Send a JSON object in `data`.
 
   - id: defect-edge-1015
-    title: Authentication can fail after patching an external JWT signer
+    title: Controller panics loading an external JWT signer with no certificate
     category: defects
     severity: error
     program: controller
     frames:
       - edge/controller/model.(*AuthModuleExtJwt).addSigner
     panic: index out of range [0] with length 0
-    bug: {issue: openziti/edge#1015, fixed: [0.25.10], since: '0.25.4'}
-    meaning: >-
-      A PATCH that omits the signer's certificate causes a panic. The signer may be unusable until the controller
-      restarts.
+    bug: {issue: openziti/edge#1015, fixed: [0.25.10], since: '0.25.5'}
+    meaning: A stored signer's `certPem` contains no certificate, so the panic recurs at every startup.
     steps:
-      - repair: Include the certificate in the PATCH, or restart the controller afterward.
+      - repair: Upgrade the controller to 0.25.10 or later and restart it, then set `certPem` on the signer.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -152,7 +151,7 @@ signatures:
       - repair: Create the identity or correct its external ID.
 
   - id: defect-fabric-316
-    title: One hung router blocks all router connections to the controller
+    title: Controller hangs while accepting a router's control channel
     category: defects
     severity: error
     program: controller
@@ -160,13 +159,12 @@ signatures:
       - fabric/controller/handler_ctrl.(*CtrlAccepter).Bind
     bug: {issue: openziti/fabric#316, fixed: [0.24.8], since: '0.24.5', conclusive: false}
     meaning: >-
-      A connecting router is not reading the controller's first message, and other routers must wait for it. A
-      goroutine dump shows the accept blocked for minutes.
+      The controller sends to a connecting router before it has started the control channel. If a send blocks, no
+      other router can connect. A goroutine dump shows the accept blocked for minutes.
     steps:
       - repair: Restart the controller.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-      - investigate: Find out why the router hung.
 
   - id: defect-edge-886
     title: Controller deadlocks while evaluating posture checks
@@ -250,7 +248,6 @@ signatures:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"
         for: stopped
-      - prevent: Remove references to missing services from the tunneler's config.
 
   - id: defect-edge-769
     title: Controller panics when a router's tunneler uses an unknown service
@@ -266,7 +263,6 @@ signatures:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"
         for: stopped
-      - prevent: Remove references to missing services from the tunneler's config.
 
   - id: defect-edge-770
     title: Wake or unlock posture response fails without MFA
@@ -308,7 +304,7 @@ signatures:
         for: stopped
 
   - id: defect-edge-732
-    title: Controller crashes on concurrent map access during MFA
+    title: Controller crashes on concurrent map access during MFA removal
     category: defects
     severity: critical
     program: controller
@@ -316,7 +312,7 @@ signatures:
       - edge/controller/model.(*PostureResponseHandler).SetMfaPostureForIdentity
     panic: concurrent map iteration and map write
     bug: {issue: openziti/edge#732, fixed: [0.21.0]}
-    meaning: An identity passed MFA while its sessions were being created or removed.
+    meaning: An identity removed its MFA enrollment while the posture data of its API sessions was changing.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"

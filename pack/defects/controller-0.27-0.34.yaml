@@ -87,7 +87,7 @@ signatures:
     program: controller
     texts:
       - token is malformed
-    bug: {issue: openziti/ziti#1916, fixed: [0.34.3, 1.0.0], conclusive: false}
+    bug: {issue: openziti/ziti#1916, fixed: [0.34.3, 1.0.0], since: '0.34.0', conclusive: false}
     meaning: >-
       The router does not forward the SDK client's API session token to the controller. Any other malformed token causes
       the same error.
@@ -104,7 +104,7 @@ signatures:
       - controller/network.(*Network).CreateCircuit
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#1854, fixed: [0.34.0]}
-    meaning: Circuit creation failed after a router on the attempted path had disconnected.
+    meaning: An attempt to route a circuit failed, and a router on the attempted path had disconnected.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"
@@ -176,7 +176,7 @@ signatures:
     bug: {issue: openziti/ziti#1523, fixed: [0.31.1], conclusive: false}
     meaning: >-
       The first controller does not retry a `bootstrapMembers` entry that is down at startup. Fixed versions log the
-      same message but retry.
+      same message but retry until the cluster is bootstrapped.
     steps:
       - repair: Start the other members first, or add them manually.
 
@@ -202,8 +202,10 @@ signatures:
       - controller/sync_strats.(*InstantStrategy).ReceiveClientHello
       - controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: invalid memory address or nil pointer dereference
-    bug: {issue: openziti/ziti#1423, fixed: [0.30.5], conclusive: false}
-    meaning: The controller still holds a stale record for the router, with no version information.
+    bug: {issue: openziti/ziti#1423, fixed: [0.31.0], conclusive: false}
+    meaning: >-
+      The controller still holds a stale record for the router, with no version information. The panic recurred after a
+      first fix in 0.30.5 (openziti/ziti#1460).
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"
@@ -226,7 +228,7 @@ signatures:
         for: stopped
 
   - id: defect-edge-1512
-    title: Controller panics removing a terminator with an expired session
+    title: Controller panics removing a terminator whose API session has ended
     category: defects
     severity: critical
     program: controller
@@ -234,7 +236,7 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).newChangeContext
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/edge#1512, fixed: [0.28.1], since: '0.28.0'}
-    meaning: A router asked to remove a terminator whose session had already expired.
+    meaning: A router asked to remove a terminator whose session still existed although its API session had ended.
     steps:
       - prevent: Upgrade the controller to 0.28.1 or later.
 
