@@ -26,9 +26,9 @@ signatures:
     bug: {issue: openziti/ziti#3226, fixed: [1.6.8], conclusive: false}
     meaning: >-
       Routers on 1.6.3 to 1.6.7 report network interfaces without checking for controller support; 1.6.8 checks first.
-      Nothing is lost, and other version mismatches log the same message.
+      Controllers older than 1.6.3 drop these reports (type 1052), which is harmless. Other types have other causes.
     steps:
-      - repair: Ignore the message, or upgrade the controller and then the routers to 1.6.8 or later.
+      - repair: Ignore messages of type 1052, or upgrade the controller and then the routers to 1.6.8 or later.
 
   - id: defect-ziti-4206
     title: Controller deadlocks in the identity connection tracker
@@ -90,8 +90,8 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#3952, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: >-
-      The CA's external ID claim has an incompatible matcher and parser, so authenticating or enrolling with one of
-      its certificates panics the API handler.
+      The CA's external ID claim has a matcher that its location does not support, an unknown parser or missing
+      criteria. Authenticating or enrolling with one of the CA's certificates panics the API handler.
     steps:
       - repair: >-
           Correct the CA's `externalIdClaim`. To use fingerprints instead, run `ziti edge update ca <name>
@@ -109,14 +109,14 @@ signatures:
       - hello message too big. header len
     bug: {issue: openziti/ziti#3658, fixed: [1.6.16, 2.0.0]}
     meaning: >-
-      An existing member rejected the joining controller's hello headers for exceeding 4,192 bytes. Long hostnames or
-      a long certificate chain can cause this.
+      The controller rejected a dialing peer's hello headers for exceeding 4,192 bytes. They contain the peer's
+      addresses and server certificate. A 2.0 peer sends the certificate twice, and retries with one copy.
     steps:
       - prevent: >-
           Upgrade all controllers to the same version: 1.6.16 or a later 1.6 release, or 2.0.0 or later. The cluster
           is read-only while their versions differ.
       - repair: >-
-          If you cannot upgrade yet, shorten the hostnames that the joining controller advertises. Its certificate must
+          If you cannot upgrade yet, shorten the hostnames that the dialing controller advertises. Its certificate must
           include the new names.
 
   - id: defect-ziti-3241
@@ -128,7 +128,9 @@ signatures:
       - controller/sync_strats.(*RouterSender).logger
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
-    meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
+    meaning: >-
+      The controller reads the certificate fingerprint of a router that has none, as during re-enrollment. The panic
+      was reported with routers that flap or fail to authenticate.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"
@@ -154,7 +156,7 @@ signatures:
       - controller/env.(*AppEnv).ValidateAccessToken
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#3245, fixed: [1.6.8], conclusive: false}
-    meaning: A router forwarded an access token that was revoked by identity rather than individually.
+    meaning: A router forwarded an access token whose identity has a revocation record.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"

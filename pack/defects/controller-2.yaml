@@ -191,8 +191,8 @@ signatures:
         run-on: "{.at|the controller's host}"
         for: stopped
       - prevent: >-
-          Remove references to missing services from the tunneler's config. No fix had been released as of September
-          2026; check newer release notes for this issue.
+          Avoid deleting or renaming a service while a router's tunneler dials it. No fix had been released as of
+          September 2026; check newer release notes for this issue.
 
   - id: defect-ziti-4442-2
     same-as: defect-ziti-4442
@@ -221,7 +221,7 @@ signatures:
       - controller/model.(*EnrollModuleCa).completeCertAuthenticatorEnrollment
     panic: index out of range [0] with length 0
     bug: {issue: openziti/ziti#4229, fixed: []}
-    meaning: The new identity could not be saved, usually because the CA's identity roles start with `#` or `@`.
+    meaning: The new identity could not be saved, for example because the CA's identity roles start with `#` or `@`.
     steps:
       - repair: >-
           Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca
@@ -256,7 +256,7 @@ signatures:
     program: controller
     texts:
       - cluster has no leader, unable to handle create terminator request
-    bug: {issue: openziti/ziti#4160, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
+    bug: {issue: openziti/ziti#4160, fixed: [2.0.3, 2.1.0], since: '1.8.0-pre3', conclusive: false}
     meaning: >-
       The controller dropped a terminator request while the cluster had no leader. The router waits minutes before it
       retries, even if a leader is back sooner.
@@ -275,7 +275,7 @@ signatures:
     bug: {issue: openziti/ziti#4125, fixed: [2.0.3, 2.1.0], since: '1.7.0', conclusive: false}
     meaning: >-
       The controller returns an existing session with a token issued for a different one, so the client retries
-      indefinitely. This usually follows a migration from standalone to HA. An occasional `invalid session` is normal.
+      indefinitely. This was seen after a migration from standalone to HA. An occasional `invalid session` is normal.
     steps:
       - repair: Restart the client to force re-authentication.
 
@@ -286,7 +286,7 @@ signatures:
     program: controller
     texts:
       - 'could not resolve attribute claim property %s: could not resolve json pointer'
-    bug: {issue: openziti/ziti#4063, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
+    bug: {issue: openziti/ziti#4063, fixed: [2.0.3, 2.1.0], since: '1.8.0-pre1', conclusive: false}
     meaning: >-
       The controller wrongly requires the role attribute claim. It discards this error and logs only `no valid
       candidate tokens were found`, which zlog reports as `enroll-token-refused`.
@@ -303,7 +303,7 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     texts:
       - 'error creating listener for server: %s at %s, %v'
-    bug: {issue: openziti/ziti#3992, fixed: [2.1.0], since: '2.0.0'}
+    bug: {issue: openziti/ziti#3992, fixed: [2.1.0], since: '1.8.0-pre1'}
     meaning: >-
       The listener failed for the reason in `error creating listener for server`. For example, its address is in use,
       or an overlay bind point failed to authenticate because its redirect URI is not in `redirectURIs`.
@@ -339,10 +339,10 @@ signatures:
     harmless: [{times: 10, same: [underlayId]}]
     bug: {issue: openziti/ziti#4247, fixed: [2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
-      After a controller goes down without closing the channel, the router holds it for up to 15 minutes and its new
+      If a control channel dies without the router noticing, the router holds it for about 15 minutes and its new
       underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
     steps:
-      - repair: Restart the dialing router.
+      - repair: Restart the dialing router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3613
@@ -388,7 +388,7 @@ signatures:
     capture: {count: [{field: goroutines}]}
     bug: {issue: openziti/ziti#3746, fixed: [2.0.0], since: '1.8.0-pre1'}
     meaning: >-
-      In 2.0 pre-releases, memory use grows when routers reconnect often. The dump shows {count|hundreds of}
+      In 1.8 and 2.0 pre-releases, memory use grows when routers reconnect often. The dump shows {count|hundreds of}
       goroutines in `processEvents`, and a healthy controller has one per connected router.
     steps:
       - prevent: Upgrade the controller to 2.0.0 or later.
