@@ -89,7 +89,7 @@ signatures:
       - fabric/router/xgress_proxy.(*proxyXgressConnection).Write
     panic: stack overflow
     bug: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
-    meaning: The first data on a listener with the `proxy` binding triggers the crash.
+    meaning: The first data sent to a client of a listener with the `proxy` binding triggers the crash.
     steps:
       - prevent: Upgrade the router to 0.25.8 or later.
 
@@ -208,6 +208,7 @@ signatures:
     steps:
       - repair: >-
           Upgrade the router to 0.24.0 or later. Until then, add `tcp` to `protocols` in the service's intercept config.
+          That stops the panic, but UDP interception works only after the upgrade.
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
   - id: defect-fabric-282
@@ -244,9 +245,9 @@ signatures:
       - channel2.(*classicListener).Close
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/foundation#266, fixed: [0.22.3]}
-    meaning: The router was stopped, or aborted startup, before the listener had bound its port.
+    meaning: The router was stopped before the listener had bound its port.
     steps:
-      - investigate: Find the error just before the panic, usually `address already in use`.
+      - repair: Ignore the panic; the router was already shutting down.
 
   - id: defect-fabric-264
     same-as: defect-fabric-264-2
@@ -313,7 +314,9 @@ signatures:
     frames:
       - edge/router/fabric.(*StateManagerImpl).flushRecentlyRemoved
     bug: {issue: openziti/edge#623, fixed: [0.19.9], since: '0.19.8'}
-    meaning: The router stops accepting connections. A goroutine dump shows it waiting for a lock.
+    meaning: >-
+      The router stops sending API session heartbeats, and some new connections hang. A goroutine dump shows it waiting
+      for a lock.
     steps:
       - repair: Restart the router.
         warning: restarting drops all connections through this router.

@@ -38,7 +38,7 @@ signatures:
     program: router
     frames:
       - router/xgress_edge_tunnel.(*authResults).GetResults
-    bug: {issue: openziti/ziti#1414, fixed: [0.30.5], conclusive: false}
+    bug: {issue: openziti/ziti#1414, fixed: [0.30.5], since: '0.27.6', conclusive: false}
     meaning: >-
       The tunneler silently intercepts and hosts nothing. A goroutine dump shows it in `GetResults` for more than 30
       seconds.
@@ -53,7 +53,7 @@ signatures:
     program: router
     texts:
       - received new apiSession
-    bug: {issue: openziti/edge#1597, fixed: [0.30.2], conclusive: false}
+    bug: {issue: openziti/edge#1597, fixed: [0.30.2], since: '0.27.6', conclusive: false}
     meaning: The API session has not changed. The message is accurate only once after startup or a long outage.
     steps:
       - repair: Ignore this message.
@@ -113,7 +113,7 @@ signatures:
       - {text: 'duplicate link detected. closing current link (current link id is > than new link id)', level: info}
     capture: [currentLinkId]
     harmless: [{times: 10, same: [currentLinkId]}]
-    bug: {issue: openziti/ziti#1645, fixed: [0.31.4], conclusive: false}
+    bug: {issue: openziti/ziti#1645, fixed: [0.31.4], since: '0.30.0', conclusive: false}
     meaning: >-
       Both routers use the same link ID and cannot agree on which duplicate to close. A single message is normal when
       two routers dial each other at the same time.
@@ -131,8 +131,8 @@ signatures:
       - system resolver test failed
     bug: {issue: openziti/ziti#1513, fixed: [0.31.1], conclusive: false}
     meaning: >-
-      The DNS server cannot bind its port, or the system resolver does not use it. Fixed versions log the same error
-      and keep running.
+      The DNS server cannot bind its port, or the system resolver does not use it. Versions 0.31.1 to 0.32.2 log the
+      same error and can panic later; 0.33.0 and later keep running.
     steps:
       - repair: >-
           Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
@@ -148,7 +148,7 @@ signatures:
     program: router
     texts:
       - unable to register link %v as it is already registered
-    bug: {issue: openziti/ziti#1471, fixed: [0.31.0], conclusive: false}
+    bug: {issue: openziti/ziti#1471, fixed: [0.31.0], since: '0.30.0', conclusive: false}
     meaning: After the controller crashes or restarts, routers redial existing links, which fail as already registered.
     steps:
       - repair: Restart the routers that are missing links.
@@ -170,7 +170,7 @@ signatures:
         for: stopped
 
   - id: defect-edge-1350
-    title: Router hangs when many sessions are removed at once
+    title: Router hangs while closing a removed session's connections
     category: defects
     severity: error
     program: router

@@ -12,8 +12,8 @@ signatures:
       - router/state.(*dataStateChangeSetHandler).HandleReceive
     bug: {issue: openziti/foundation#452, fixed: [1.5.7, 1.6.9, 1.7.0], since: '1.3.0', conclusive: false}
     meaning: >-
-      The router lost its only update worker and enforces stale policies. After 1,000 queued changes, its control
-      channel hangs too, as a goroutine dump shows.
+      The router's queue of 1,000 data model changes is full, so it enforces stale policies. Its control channel is
+      blocked too, as a goroutine dump shows.
     steps:
       - repair: Restart the router.
         warning: restarting drops all connections through this router.
@@ -27,7 +27,7 @@ signatures:
       - removing old ctrl endpoint
     bug: {issue: openziti/ziti#2692, fixed: [1.3.2], since: '1.3.0', conclusive: false}
     meaning: >-
-      The controller sends an empty list, which the router saves before disconnecting, so a restart does not help. The
+      The controller sends an empty list, and the router disconnects and saves it, so a restart does not help. The
       message is legitimate if a controller really was removed. Healthy logs have the same info message, so zlog does
       not report this bug from a log.
     steps:
@@ -52,8 +52,8 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#2947, fixed: [1.5.4], since: '1.4.0'}
     meaning: >-
-      Four hours after startup, the router prunes its terminator ID cache. A router that has neither listener hits a nil
-      pointer dereference in `GetTerminatorIdCache`.
+      Four hours after startup, the router prunes its terminator ID cache. A router with no `edge` section in its config
+      hits a nil pointer dereference in `GetTerminatorIdCache`.
     steps:
       - prevent: Upgrade the router to 1.5.4 or later.
 
@@ -64,9 +64,9 @@ signatures:
     program: router
     texts:
       - invalid client certificate for api session
-    bug: {issue: openziti/ziti#2934, fixed: [1.5.1], conclusive: false}
+    bug: {issue: openziti/ziti#2934, fixed: [1.5.1], since: '1.1.9', conclusive: false}
     meaning: >-
-      In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
+      Clients that authenticate through OIDC with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
       - prevent: Upgrade the routers to 1.5.1 or later.
@@ -109,9 +109,9 @@ signatures:
     program: router
     texts:
       - invalid client certificate for api session
-    bug: {issue: openziti/ziti#2774, fixed: [1.4.0], conclusive: false}
+    bug: {issue: openziti/ziti#2774, fixed: [1.4.0], since: '1.1.9', conclusive: false}
     meaning: >-
-      In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
+      Clients that authenticate through OIDC with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
     steps:
       - prevent: >-
@@ -128,7 +128,7 @@ signatures:
     meaning: >-
       These modes do not need the resolver. In tproxy mode, the same error means that service names will not resolve.
     steps:
-      - check: Check the `mode` of the router's tunnel binding. Unless it is `tproxy`, ignore the error.
+      - check: Check the `mode` of the router's tunnel binding. Unless it starts with `tproxy`, ignore the error.
       - repair: >-
           In tproxy mode, free port 53, correct `resolver` or, for `permission denied`, grant CAP_NET_BIND_SERVICE.
         risky: true
@@ -140,7 +140,7 @@ signatures:
     program: router
     texts:
       - invalid [healthChecks] stanza
-    bug: {issue: openziti/ziti#2424, fixed: [1.1.14], conclusive: false}
+    bug: {issue: openziti/ziti#2424, fixed: [1.1.14], since: '0.28.0', conclusive: false}
     meaning: >-
       Any configured health check triggers the message at startup. In fixed versions, it indicates a real config
       error.
@@ -155,7 +155,7 @@ signatures:
     texts:
       - 'provided a token with invalid audience ''[openziti]'', expected: %s'
       - 'provided a token with invalid audience ''[native]'', expected: %s'
-    bug: {issue: openziti/ziti#2374, fixed: [1.1.10]}
+    bug: {issue: openziti/ziti#2374, fixed: [1.1.10], since: '1.1.9'}
     meaning: The router requires both accepted audiences instead of either one.
     steps:
       - prevent: Upgrade the routers to 1.1.10 or later.
@@ -171,9 +171,7 @@ signatures:
       - router/handler_link.(*closeHandler).HandleClose.func1.1
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti#2064, fixed: [1.1.3]}
-    meaning: >-
-      The link's second channel was still being established. Faulty 1.5 development builds produced a very similar
-      stack trace.
+    meaning: The link's second channel was probably still being established.
     steps:
       - repair: Restart the router if it has not restarted automatically.
         run-on: "{.at|the router's host}"
