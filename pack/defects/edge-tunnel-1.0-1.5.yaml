@@ -56,7 +56,7 @@ signatures:
       - get_service_cb
     panic: Segmentation fault
     bug: {issue: openziti/ziti-sdk-c#819, fixed: [1.4.5]}
-    meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
+    meaning: Deleting a hosted service, or revoking all of the identity's access to it, triggers the crash.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"
@@ -122,14 +122,14 @@ signatures:
           new token.
 
   - id: defect-ziti-sdk-c-644
-    title: Dials fail with a crypto error after the hosting tunneler reconnects
+    title: Dials to a hosting tunneler fail with a crypto error
     category: defects
     severity: error
     program: edge-tunnel
     texts:
       - 'failed to establish encryption: crypto error'
     bug: {issue: openziti/ziti-sdk-c#644, fixed: [1.3.6], conclusive: false}
-    meaning: The router holds an invalid public key for the hosting tunneler, so every dial through that router fails.
+    meaning: The client received an invalid public key for the hosting tunneler, so end-to-end encryption failed.
     steps:
       - repair: Restart the hosting tunneler.
         warning: restarting drops all connections through this tunneler.
@@ -153,14 +153,14 @@ signatures:
     program: edge-tunnel
     texts:
       - controller supplied new address
-    bug: {issue: openziti/ziti-tunnel-sdk-c#1073, fixed: [1.3.3], since: '0.22.11', conclusive: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1073, fixed: [1.2.9], since: '0.22.11', conclusive: false}
     meaning: >-
       Address and CA bundle updates are not written to the identity file, so the tunneler may fail to connect after a
       restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix. Healthy logs have the same info message, so zlog
       does not report this bug from a log.
     steps:
       - prevent: >-
-          Upgrade the tunneler to 1.3.3 or later before its next restart, and keep the old controller address
+          Upgrade the tunneler to 1.2.9 or later before its next restart, and keep the old controller address
           reachable until then.
 
   - id: defect-ziti-sdk-c-762
@@ -172,7 +172,7 @@ signatures:
       - ziti_stop_internal
     panic: Segmentation fault
     bug: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
-    meaning: Disabling or removing an identity while its controller is unreachable triggers the crash.
+    meaning: Disabling or removing an identity that has not yet reached its controller triggers the crash.
     steps:
       - prevent: Leave the identity enabled until the controller is reachable.
 
@@ -192,14 +192,14 @@ signatures:
       - repair: Restart the tunneler, or reconnect in the app.
 
   - id: defect-ziti-tunnel-sdk-c-1023
-    title: Hosting tunneler hangs at 100% CPU while binding a service
+    title: Hosting tunneler binds a service before its session arrives
     category: defects
     severity: error
     program: edge-tunnel
     frames:
       - process_bindings
     bug: {issue: openziti/ziti-tunnel-sdk-c#1023, fixed: [1.2.4], since: '1.2.3', conclusive: false}
-    meaning: The tunneler retries in a tight loop before the service's session has arrived, and all traffic stops.
+    meaning: Without the service's session, the tunneler keeps retrying the bind, or crashes if a router is connected.
     steps:
       - prevent: Upgrade to ziti-edge-tunnel 1.2.4 or later.
 
@@ -270,7 +270,9 @@ signatures:
       - on_ziti_event
     panic: Segmentation fault
     bug: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0], conclusive: false}
-    meaning: An edge router connected before the identity's details had loaded.
+    meaning: >-
+      An edge router event arrived before the identity's details had loaded. The crash is known only from the
+      2.0.0-alpha builds that preceded 1.2.0.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"

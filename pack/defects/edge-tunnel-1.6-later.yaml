@@ -69,10 +69,10 @@ signatures:
     meaning: A request that the tunneler sends only once after authenticating failed.
     causes:
       - id: api-session
-        cause: Until it re-authenticates, the identity sends no posture data and can be left without services.
+        cause: Until it re-authenticates, the identity may send no posture data and be left without services.
         if: {text: [failed to get api session]}
       - id: ca-bundle
-        cause: The identity keeps its current CA bundle, so it would miss a change of CA.
+        cause: The identity keeps its current CA bundle until it re-authenticates or refreshes its API session.
         if: {text: [failed to get CA bundle]}
     steps:
       - repair: >-
@@ -109,7 +109,7 @@ signatures:
     program: edge-tunnel
     texts:
       - controller reported OIDC_AUTH capability without OIDC API version
-    bug: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.9.7', conclusive: false}
+    bug: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.18.3', conclusive: false}
     meaning: >-
       The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
       methods indefinitely at 100% CPU. A few messages at startup are harmless.
@@ -146,7 +146,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to update token
-    bug: {issue: openziti/ziti-sdk-c#1024, fixed: [1.11.4, 1.14.4], since: '1.2.0', conclusive: false}
+    bug: {issue: openziti/ziti-sdk-c#1024, fixed: [1.11.3, 1.12.1, 1.14.4], since: '1.2.0', conclusive: false}
     meaning: >-
       The client keeps using the old token, and its connections fail when that token expires. A dropped router
       connection causes the same message.
@@ -175,7 +175,7 @@ signatures:
     program: edge-tunnel
     texts:
       - invalid JWT provided
-    bug: {issue: openziti/ziti-sdk-c#986, fixed: [1.10.7], since: '1.9.8'}
+    bug: {issue: openziti/ziti-sdk-c#986, fixed: [1.10.7], since: '1.9.7'}
     meaning: At DEBUG level or during a state dump, the tunneler tries to parse a valid legacy token as a JWT.
     steps:
       - repair: Ignore this message.
@@ -187,7 +187,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to bind on router
-    bug: {issue: openziti/ziti-sdk-c#980, fixed: [1.10.5], conclusive: false}
+    bug: {issue: openziti/ziti-sdk-c#980, fixed: [1.10.5], since: '1.6.0', conclusive: false}
     meaning: >-
       The router rejects every attempt, so the service has no terminator there. Any failed bind logs this debug message.
     steps:
@@ -195,7 +195,7 @@ signatures:
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-972
-    title: Requests are rejected after OIDC authentication to an older controller
+    title: Requests are rejected after a fallback to legacy authentication
     category: defects
     severity: error
     program: edge-tunnel
@@ -227,15 +227,17 @@ signatures:
         risky: true
 
   - id: defect-ziti-tunnel-sdk-c-1244
-    title: Hosting tunneler crashes when it loses a service
+    title: Hosting tunneler crashes when it regains a service
     category: defects
     severity: critical
     program: edge-tunnel
     panic: Segmentation fault
     texts:
       - 'incoming connection failed: service not available'
-    bug: {issue: openziti/ziti-tunnel-sdk-c#1244, fixed: [1.9.9], since: '1.4.5', conclusive: false}
-    meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1244, fixed: [1.9.9], since: '1.9.8', conclusive: false}
+    meaning: >-
+      The tunneler keeps a freed connection for a hosted service that it lost. If the service returns with a different
+      host config, the tunneler can crash. With the same config, the service is not hosted again.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"
@@ -294,7 +296,7 @@ signatures:
     texts:
       - failed to bind on router
       - failed to bind over ch
-    bug: {issue: openziti/ziti-sdk-c#861, fixed: [1.6.0], conclusive: false}
+    bug: {issue: openziti/ziti-sdk-c#861, fixed: [1.6.0], since: '1.2.8', conclusive: false}
     meaning: >-
       The tunneler does not retry a bind that failed during the restarts. Any failed bind logs this debug message.
     steps:
@@ -341,7 +343,7 @@ signatures:
       - enroll
     panic: Segmentation fault
     bug: {issue: openziti/ziti-sdk-c#920, fixed: []}
-    meaning: The controller's certificate no longer matches the JWT used for URL or network JWT enrollment.
+    meaning: The controller's certificate no longer matches the network JWT used for enrollment.
     steps:
       - repair: Download a new network JWT from the controller, and enroll with it.
       - confirm: Confirm that the enrollment finishes and that the identity file is not empty.
@@ -383,7 +385,7 @@ signatures:
       - new_ziti_channel
     panic: Segmentation fault
     bug: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0]}
-    meaning: The request for the identity's details timed out, and an edge router was discovered first.
+    meaning: An edge router was discovered before the identity's details had loaded, for example after a timeout.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"
@@ -427,7 +429,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#928, fixed: [1.7.15], conclusive: false}
     meaning: >-
       A timer keeps rescheduling itself with no delay, and all traffic stops. A healthy tunneler is in
-      `ztx_process_deadlines` only briefly.
+      `ztx_process_deadlines` only briefly. The only known trigger is in C SDK 1.9.4, which no tunneler release uses.
     steps:
       - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
