@@ -52,7 +52,7 @@ signatures:
       - id: input-data-empty
         cause: >- # controller/webapis/management-api.go
           The response was empty, so this port does not serve the bundle. Older controllers serve it only with the
-          client API; 1.1.15 and later also do with the management API.
+          client API; 0.28.2 and later also do with the management API.
         if: {text: [input data is empty]}
       - cause: A proxy or a different server is responding at this address.
         check: '`/.well-known/est/cacerts` at this address should return base64 data.'

@@ -154,9 +154,9 @@ signatures:
       connection, or after losing a router or API session.
 
   - id: client-dial-unanswered
-    title: Intercepted connections time out without an answer to their dials
-    headline: 'Dials from {subject} get no answer'
-    resolved-headline: 'Dials from {subject} got no answer for {duration}'
+    title: Tunneler aborts intercepted connections
+    headline: 'Intercepted connections on {subject} are being aborted'
+    resolved-headline: 'Intercepted connections on {subject} were aborted for {duration}'
     category: clients
     severity: error
     symptom: true
@@ -167,13 +167,17 @@ signatures:
     harmless-note: A few are expected after sleep or a network change.
     retried: {noise: 30}
     meaning: >-
-      The tunneler gave up intercepted connections (ERR_ABRT), as it does when a dial stays unanswered for about 40
-      seconds. It sets no dial timeout by default.
+      The likeliest cause of this error (ERR_ABRT) is a dial that stayed unanswered for about 40 seconds. The tunneler
+      also logs it after a failed write or an expired TCP keepalive.
     causes:
       - cause: The client is not connected to an edge router, or loses packets on the way to it.
         check: look for `{quote:edge-lost}` in this log.
       - cause: The edge router is hung. A busy client does not notice that.
         check: read the router's log, and that of an idle client.
+      - cause: The dial succeeded, but a later write to the service failed.
+        check: look for `ziti_write failed` with the same `client` just before the error.
+      - cause: The connection's source stopped answering TCP keepalives, as when a LAN client goes offline.
+        check: new connections to the same service work.
     steps:
       - check: >-
           Check the client's own network path: measure packet loss to each of its edge routers. Loss to several routers
@@ -212,8 +216,8 @@ signatures:
         if: {text: [err = -111]}
     steps:
       - investigate: >-
-          Read the log of the backend server of {services|the service that the `incoming connection` line just before
-          each failure names}.
+          Read the log of the backend server of {services|the affected service}. An `incoming connection` line points
+          to that service only if it comes milliseconds before the failure.
       - repair: Fix what that log reports. If a proxy is in front of the server, check its backends.
     samples:
       match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
@@ -236,7 +240,8 @@ signatures:
       nothing.
     steps:
       - investigate: >-
-          Find the service and the server's address in the `incoming connection` line just before each failure.
+          Find the service and the server's address in the `incoming connection` line, if one comes milliseconds before
+          the failure. Otherwise, check each hosted UDP service.
       - check: Check that the server listens on that UDP port, and start it if not.
         command: sudo ss -lunp
         run-on: the backend server
@@ -269,7 +274,7 @@ signatures:
       - could not find waiter for reply_to = %s ct[%s] # ziti-sdk-c/library/channel.c, from 1.5.0
     capture: [channel, replyTo]
     meaning: >-
-      The request was usually a dial that hit its 10-second timeout. `StateClosedType` means that the dial failed;
+      The request was usually a dial that timed out. `StateClosedType` means that the dial failed;
       `StateConnectedType` means that it succeeded too late.
     see-also: >-
       `reply_to` matches `chSeq` in the router's log, where `failed to dial fabric` gives the reason. The client first

@@ -403,12 +403,14 @@ signatures:
     capture: [ctx, connId, marker, service, channel]
     retried: {subject: [service]}
     meaning: >-
-      The client sent the dial to an edge router but got no reply before its timeout, which is 10 seconds by default.
+      The client sent the dial to an edge router but got no reply before the timeout shown in the message.
     causes:
       - cause: The hosting application or its backend server is slow.
         check: look for the logged service in `ziti edge list terminators`.
       - cause: The controller is slow to create circuits.
-      - cause: The router has lost its control channel; `could not find waiter for reply_to` follows 20 seconds later.
+      - cause: >-
+          The router has lost its control channel; `could not find waiter for reply_to` follows 30 seconds after the
+          dial began.
         check: the router logs `failed to dial fabric` with `timeout waiting for message reply`.
       - cause: The connection to the edge router has stalled, as shown by `no read/write traffic` on the same `ch[N]`.
     steps:

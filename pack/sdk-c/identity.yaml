@@ -417,7 +417,7 @@ signatures:
         cause: The key store cannot hold the key, a known problem on some Windows hosts (openziti/desktop-edge-win#852).
         if: {text: ['unsupported EC key size[2048]', 'The parameter is incorrect']}
     steps:
-      - repair: Add the identity without the key store, an option in Desktop Edge 2.6.0 and later.
+      - repair: Add the identity without the key store. Desktop Edge 2.7.1.7 and later do not use it for new identities.
         warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
         for: windows-key-store
       - repair: Fix the application's `enroll_key_cb` so that it returns a private key, and enroll again.

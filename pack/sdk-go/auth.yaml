@@ -303,13 +303,13 @@ signatures:
       - cause: The API session expired while the device was asleep or offline.
         check: the log's timestamps show a gap.
       - cause: >-
-          The application uses OIDC with a Go SDK older than 1.2.0, which fails to re-authenticate after such a gap.
+          The application uses OIDC with a Go SDK older than 1.2.1, which fails to re-authenticate after such a gap.
         check: the error repeats every few seconds.
     steps:
       - repair: If the error persists for more than a minute, restart the application.
         run-on: the affected host
-      - prevent: If the application uses a Go SDK older than 1.2.0, rebuild it with 1.2.1 or later.
-    see-also: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
+      - prevent: If the application uses a Go SDK older than 1.2.1, rebuild it with 1.2.1 or later.
+    see-also: Go SDK 1.2.0 and 1.2.1 each fix a re-authentication bug (openziti/sdk-golang#757, #777).
 
   - id: go-session-not-given
     title: Go SDK client could not create a service session

@@ -180,8 +180,7 @@ signatures:
       - Timeout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error when closing the %s! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
     meaning: >-
-      The monitor could not stop the tunneler within 30 seconds, or failed to kill it or the UI. In Desktop Edge 2.1
-      and earlier, this blocks the update, which is retried repeatedly.
+      The monitor could not stop the tunneler within 30 seconds, or failed to kill it or the UI.
     causes:
       - cause: The tunneler is hung.
         check: its log has stopped.
@@ -198,7 +197,7 @@ signatures:
       - check: Check the service's status.
         command: Get-Service ziti
         run-on: the client (PowerShell)
-      - repair: If it is stuck in `StopPending`, kill the process; Desktop Edge 2.2 and later do this automatically.
+      - repair: If it is stuck in `StopPending`, kill the process; Desktop Edge 1.6.15 and later try this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
         run-on: the client (PowerShell as administrator)
         warning: this drops all connections through the tunneler.
