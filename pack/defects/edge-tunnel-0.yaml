@@ -33,7 +33,7 @@ signatures:
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-773
-    title: Tunneler crashes on an SRV, MX or TXT query
+    title: Tunneler crashes on a DNS query for a wildcard domain
     category: defects
     severity: critical
     program: edge-tunnel
@@ -41,7 +41,9 @@ signatures:
     texts:
       - failed to establish proxy resolve connection for domain
     bug: {issue: openziti/ziti-tunnel-sdk-c#773, fixed: [0.22.20], conclusive: false}
-    meaning: The query is for a wildcard domain whose hosting tunneler is unreachable.
+    meaning: >-
+      Queries other than A and AAAA are forwarded to the hosting tunneler. The crash occurs when that dial fails
+      immediately, for example without an API session.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"
@@ -69,7 +71,8 @@ signatures:
       - compute_dst_protocol
     panic: Segmentation fault
     bug: {issue: openziti/ziti-tunnel-sdk-c#761, fixed: [0.22.15], since: '0.22.13'}
-    meaning: Any dial that does not come from another tunneler triggers the crash.
+    meaning: >-
+      The dial lacks the app data that tunnelers send, and the service's host config does not set `forwardProtocol`.
     steps:
       - prevent: Upgrade to ziti-edge-tunnel 0.22.15 or later.
 
@@ -143,8 +146,8 @@ signatures:
       - pbuf_alloc failed
     bug: {issue: openziti/ziti-tunnel-sdk-c#611, fixed: [0.20.23], conclusive: false}
     meaning: >-
-      Each failed network write or unparsable DNS query leaks a buffer, until the tunneler stops accepting traffic.
-      Occasional failures under heavy load are normal.
+      Each failure to forward TCP data leaks a buffer, until the tunneler stops accepting traffic. In 0.19.9 to 0.20.21,
+      unparsable DNS queries also leak. Occasional failures under heavy load are normal.
     steps:
       - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
@@ -219,7 +222,8 @@ signatures:
       - failed to get session for service
     bug: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], conclusive: false}
     meaning: >-
-      The tunneler fails to get a Bind session and never retries. A dial that cannot get a session logs the same error.
+      If the API session is invalid during a rebind, the tunneler logs `connect retry in invalid state` and never
+      retries. `failed to get session` alone shows only that a session request failed, for a bind or a dial.
     steps:
       - repair: Restart the hosting tunneler if the service has no terminators.
         warning: restarting drops all connections through this tunneler.
@@ -244,14 +248,14 @@ signatures:
     program: edge-tunnel
     texts:
       - Invalid prefix for given prefix length
-    bug: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.11], conclusive: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.8], conclusive: false}
     meaning: >-
       On Linux, `ip route add` rejects a range with host bits set, such as a DNS range of 100.64.0.1/10, so its traffic
       never reaches the tunneler. Such a range in an intercept config causes the same error in any version.
     steps:
       - repair: >-
-          Use a network address, such as 100.64.0.0/10, in `--dns-ip-range` or the intercept config, whichever is at
-          fault.
+          If the range is in an intercept config, change it to a network address. For the DNS range, add the route after
+          each startup, by default with `sudo ip route add 100.64.0.0/10 dev tun0`.
 
   - id: defect-ziti-tunnel-sdk-c-472
     title: Tunneler crashes on a malformed DNS query
@@ -276,7 +280,7 @@ signatures:
     program: edge-tunnel
     texts:
       - due to semaphore lock not initialized error
-    bug: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.18.0'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.17.33'}
     meaning: >-
       The lock for the status file is initialized only with `--identity-dir`. Identity files and traffic are unaffected.
     steps:

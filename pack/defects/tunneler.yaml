@@ -68,7 +68,9 @@ signatures:
     bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept, and recurs at every startup.
     steps:
-      - repair: Add `tcp` to `protocols` in the service's intercept config, then start the tunneler.
+      - repair: >-
+          Add `tcp` to `protocols` in the service's intercept config, then start the tunneler. This stops the panic, but
+          UDP intercepts do not work until you upgrade.
         warning: every client then intercepts TCP to those addresses and ports, which breaks direct connections.
 
   - id: defect-edge-822
@@ -89,7 +91,7 @@ signatures:
       - edge/tunnel.(*contextProvider).TunnelService
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/sdk-golang#155, fixed: [0.20.1]}
-    meaning: Both attempts failed despite each having a new session.
+    meaning: The SDK created a new session after the second failure, then returned neither a connection nor an error.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
         run-on: "{.at|the tunneler's host}"
@@ -220,8 +222,8 @@ signatures:
       - {text: 'unable to refresh apiSession, will retry', level: info}
     bug: {conclusive: false}
     meaning: >-
-      After sleep or a long outage, the tunneler retries the refresh indefinitely instead of authenticating again. The
-      message is normal while the controller is unreachable.
+      After sleep or a long outage, the tunneler retries the refresh for up to 24 hours before it re-authenticates.
+      The message is normal while the controller is unreachable.
     steps:
       - repair: Restart the tunneler.
         warning: restarting drops all connections through this tunneler.
@@ -266,7 +268,7 @@ signatures:
     program: tunnel
     texts:
       - unable to decode service config structure
-    bug: {issue: openziti/ziti#1873, fixed: [0.34.2], conclusive: false}
+    bug: {issue: openziti/ziti#1873, fixed: [0.34.2], since: '0.28.0', conclusive: false}
     meaning: >-
       An interval or timeout written as a string, such as `5s`, fails to parse. Any other invalid service config value
       causes the same error.

@@ -39,7 +39,7 @@ signatures:
     bug: {issue: openziti/desktop-edge-win#852, fixed: [2.7.1.7], conclusive: false}
     meaning: Some Windows hosts cannot hold the identity's key in the key store, so the identity cannot be added.
     steps:
-      - repair: Add the identity without the key store, an option in Desktop Edge 2.6.0 and later.
+      - repair: Add the identity without the key store, an option in Desktop Edge 2.6.0 to 2.7.1.6.
 
   - id: defect-desktop-edge-win-821
     title: Windows identity with a TPM-backed key cannot connect
@@ -67,7 +67,7 @@ signatures:
       - ZitiDesktopEdge.MainWindow.BlurbAction
     panic: System.ComponentModel.Win32Exception
     bug: {issue: openziti/desktop-edge-win#846, fixed: [2.7.1.6]}
-    meaning: Dismissing the error dialog triggers the crash. The tunnel keeps running.
+    meaning: Clicking the text of the error notification triggers the crash. The tunnel keeps running.
     steps:
       - repair: Reopen the UI.
       - investigate: Find the enrollment error in the service log.

@@ -81,7 +81,7 @@ signatures:
       the crash hides the server's error. If it succeeded, the environment exists on the server but was not saved
       locally.
     steps:
-      - repair: Rerun `zrok enable` in an interactive terminal.
+      - repair: Upgrade to zrok 0.3.2 or later, and rerun `zrok enable`.
 
   - id: defect-zrok-174
     title: zrok panics in verbose mode
@@ -93,6 +93,6 @@ signatures:
       - main.(*shareModel).Write
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/zrok#174, fixed: [0.3.0], since: '0.3.0-rc1'}
-    meaning: Running `zrok share` or `zrok access` with `-v` in a terminal triggers the panic.
+    meaning: Running `zrok share` with `-v` in a terminal can trigger the panic.
     steps:
       - repair: Omit `-v`, or add `--headless`.
