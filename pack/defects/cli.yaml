@@ -62,7 +62,9 @@ signatures:
     texts:
       - INVALID_ENROLLMENT_TOKEN
     bug: {issue: openziti/ziti#3059, fixed: [1.6.2], conclusive: false}
-    meaning: A refreshed JWT still contains the old secret. An already used JWT causes the same error.
+    meaning: >-
+      Controllers 1.2.2 to 1.6.1 put the old secret in a refreshed JWT, so the fix is in the controller. An already
+      used JWT causes the same error.
     steps:
       - check: Check whether the identity still has a pending enrollment. If it has none, the JWT was already used.
       - repair: If it has one, delete that enrollment and create a new one instead of refreshing it.
@@ -89,7 +91,7 @@ signatures:
     frames:
       - ziti/enroll.enrollUpdb
     panic: 'interface conversion: interface {} is nil, not string'
-    bug: {issue: openziti/ziti#3008, fixed: [1.6.2], since: '1.5.1'}
+    bug: {issue: openziti/ziti#3008, fixed: [1.6.0], since: '1.5.1'}
     meaning: >-
       Username and password (UPDB) enrollment with a newer CLI triggers the panic after the controller has set the
       password, so the JWT cannot be used again.

@@ -9,7 +9,7 @@ signatures:
     program: router
     texts:
       - hostname %s already assigned (%s)
-    bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
+    bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], since: '1.3.0', conclusive: false}
     meaning: >-
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
@@ -68,8 +68,8 @@ signatures:
       - can not intercept services in host mode
     bug: {issue: openziti/ziti#3154, fixed: [1.6.5], conclusive: false}
     meaning: >-
-      The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
-      services with an intercept config.
+      The message is logged for every service that the identity can dial, although host mode never intercepts. Fixed
+      versions log it only for services with an intercept config.
     steps:
       - repair: Ignore this message.
 
@@ -95,9 +95,10 @@ signatures:
     program: router
     texts:
       - could not find api session for channel, unable to process bind message
-    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
+    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '0.34.0', conclusive: false}
     meaning: >-
-      Two connections shared one client ID, usually during a reconnect. Closing one removed the other's API session.
+      Two connections shared one client ID, usually during a reconnect. When one's API session was removed, the
+      router lost track of the other's too.
     steps:
       - repair: Restart the client.
 
@@ -110,7 +111,8 @@ signatures:
       - router/xgress_edge.(*edgeClientConn).processUpdateBind
     panic: invalid memory address or nil pointer dereference
     meaning: >-
-      Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
+      Two connections shared one client ID. After one's API session was removed, the other updated a hosted service's
+      cost or precedence.
     steps:
       - repair: Restart the router if it has not restarted automatically.
         run-on: "{.at|the router's host}"
@@ -124,7 +126,9 @@ signatures:
     frames:
       - router/xgress_edge.(*edgeClientConn).processHealthEvent
     panic: invalid memory address or nil pointer dereference
-    meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
+    meaning: >-
+      Two connections shared one client ID. After one's API session was removed, the other reported a health check
+      result.
     steps:
       - repair: Restart the router if it has not restarted automatically.
         run-on: "{.at|the router's host}"
@@ -219,7 +223,7 @@ signatures:
       - router/posture.EvaluatePostureCheck
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
-    meaning: The check prompts on wake or unlock, but the client has never reported either event.
+    meaning: The check prompts on wake or unlock, but the client has never reported that event.
     steps:
       - repair: Restart the router if it has not restarted automatically.
         run-on: "{.at|the router's host}"
@@ -234,7 +238,7 @@ signatures:
     frames:
       - router/xgress_edge.(*baseMsgQ).Push
       - router/xgress_edge.(*edgeXgressConn).close
-    bug: {issue: openziti/ziti#3277, fixed: [1.6.10, 1.7.0], conclusive: false}
+    bug: {issue: openziti/ziti#3277, fixed: [1.6.10, 1.7.0], since: '1.6.6', conclusive: false}
     meaning: >-
       Closing a connection with a full receive queue blocks the client's whole channel. A goroutine dump shows it in
       `baseMsgQ.Push`.
@@ -252,7 +256,7 @@ signatures:
       - unable to forward control
     bug: {issue: openziti/ziti#3265, fixed: [1.7.0], conclusive: false}
     meaning: >-
-      Data arrived for a circuit that was being removed; fixed versions log this at debug level. A large burst can
+      Data arrived for a circuit that was being removed; 2.0 and later log this at debug level. A large burst can
       also indicate a failed link.
     steps:
       - repair: Ignore these messages unless connections drop at the same time.

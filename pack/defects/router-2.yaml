@@ -46,7 +46,7 @@ signatures:
         - '{"level":"error","msg":"access denied","error":"the state did not match because valid signer not found, given: [ab12], expected one of: [], expected: OsType:\"Windows\" Path:\"a.exe\" Fingerprints:\"cd34\", given: <nil>"}'
 
   - id: defect-ziti-4319
-    title: OS posture check with no version denies all devices
+    title: OS posture check with no version denies all OIDC clients
     category: defects
     severity: error
     program: router
@@ -59,7 +59,7 @@ signatures:
         warning: an update replaces the whole OS list, so repeat its other entries.
 
   - id: defect-ziti-4320
-    title: MAC address posture check always fails for C SDK clients
+    title: MAC address posture check fails for C SDK clients that use OIDC
     category: defects
     severity: error
     program: router
@@ -69,7 +69,8 @@ signatures:
       - {text: {regex: 'valid values, given: \[[^:\]]*\]'}}
     bug: {issue: openziti/ziti#4320, fixed: [2.0.5, 2.1.0], conclusive: false}
     meaning: >-
-      The router compares `aa:bb:cc` with `aabbcc`, so `ziti-edge-tunnel` and the desktop clients never match.
+      The router compares `aa:bb:cc` with `aabbcc`, so `ziti-edge-tunnel` and the desktop clients never match. Clients
+      that use legacy authentication are unaffected.
     samples:
       no-match:
         - '{"level":"error","msg":"access denied","error":"none of the given values were in the valid values, given: [Linux], valid: [Windows]"}'
@@ -186,8 +187,8 @@ signatures:
       - invalid link destination %v
     bug: {issue: openziti/ziti#3493, fixed: [2.0.0], conclusive: false}
     meaning: >-
-      Links closed while a router was disconnected for a long time, but the controller still uses them. The fix is in
-      the controller. `invalid link destination` is normal just after a link closes.
+      Links closed while a router was disconnected for a long time, but the controller still uses them. The fix needs
+      both controllers and routers upgraded. `invalid link destination` is normal just after a link closes.
     steps:
       - repair: If the error persists for one link, restart the controllers one at a time.
         warning: >-
@@ -233,7 +234,7 @@ signatures:
     bug: {issue: openziti/ziti#4011, fixed: [2.0.1, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       The router does not recognize inspect responses from sdk-golang 1.1.0 to 1.5.3, and closes the terminator after
-      about 12 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
+      about 10 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
       same message.
     steps:
       - prevent: Rebuild hosting applications with sdk-golang 1.5.4 or later.
@@ -265,7 +266,7 @@ signatures:
       - too many open files
     bug: {issue: openziti/channel#246, fixed: [2.1.0], conclusive: false}
     meaning: >-
-      Each dial to a controller or router that fails during the hello leaves a socket open. More often, `too many open
+      A dial to a controller or router that fails during the hello can leave a socket open. More often, `too many open
       files` means that the limit is too low for the number of clients.
     steps:
       - repair: Fix any recurring dial errors and restart the process. If there are none, raise the open file limit.

@@ -20,7 +20,7 @@ signatures:
           OpenZiti 0.30.4 or later.
 
   - id: defect-sdk-golang-486
-    title: Go SDK panics listing services without an API session
+    title: Go SDK panics on a controller request without an API session
     category: defects
     severity: critical
     program: sdk
@@ -28,7 +28,7 @@ signatures:
       - edge-apis.(*ApiSession).GetAccessHeader
     panic: invalid memory address or nil pointer dereference
     bug: {issue: openziti/sdk-golang#486, product: OpenZiti, fixed: [0.34.0]}
-    meaning: The application requested its services while unauthenticated.
+    meaning: The SDK made a request, such as listing services, while unauthenticated.
     steps:
       - repair: Restart the application.
       - prevent: >-
@@ -44,7 +44,7 @@ signatures:
       - public key not found
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
-      Hosting applications retry without backoff until memory or disk runs out.
+      Hosting applications retry without backoff.
 
   - id: defect-sdk-golang-887-2
     same-as: defect-sdk-golang-887
@@ -128,7 +128,7 @@ signatures:
       - repair: Ignore this message.
 
   - id: defect-sdk-golang-777
-    title: Go SDK does not re-authenticate after its OIDC token expires
+    title: Go SDK keeps retrying the refresh of an expired OIDC token
     category: defects
     severity: error
     program: sdk
@@ -136,7 +136,8 @@ signatures:
       - {text: 'unable to refresh apiSession, error type *oidc.Error, will retry', level: info}
     bug: {issue: openziti/sdk-golang#777, product: OpenZiti, fixed: [1.6.6]}
     meaning: >-
-      After sleep or a long outage, sdk-golang 1.2.0 retries the refresh indefinitely instead of authenticating again.
+      After sleep or a long outage, sdk-golang 1.2.0 retries the refresh for up to 24 hours before it
+      re-authenticates.
     steps:
       - repair: Restart the application.
       - prevent: >-
