@@ -128,6 +128,11 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 			goLine("08:00:00", "error", "error starting raft", "error", "mmap: cannot allocate memory"),
 			"free -m", "",
 		},
+		"a tunneler has no database": {
+			strings.Replace(cLine("08:00:00", "ERROR", "op[create backup] failed: -28(no space left on device)"),
+				"ziti-sdk:", "ziti-edge-tunnel:", 1),
+			"never delete an identity file", "Raft directory",
+		},
 		"a unit": {
 			"Sep 01 10:00:01 gw systemd[1]: ziti-router@b.service: Control process exited, code=exited, status=1/FAILURE\n",
 			"journalctl -u ziti-router@b ", "<unit>|MY_UNIT",

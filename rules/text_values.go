@@ -29,6 +29,9 @@ func (sig *Signature) ValuesIn(e *event.Event) ValueFunc {
 			continue
 		}
 		parts, args := t.literalParts(), t.arguments(e)
+		if isAmbiguous(args, parts) {
+			continue
+		}
 		for k, arg := range args[:min(len(args), len(t.Values))] {
 			switch { // no literal delimits a verb at either end, so several words may be more than the value
 			case parts[k] == "":
@@ -45,6 +48,18 @@ func (sig *Signature) ValuesIn(e *event.Event) ValueFunc {
 		values["host"], values["port"] = host, port
 	}
 	return func(name string) string { return values[strings.TrimPrefix(name, ".")] }
+}
+
+// isAmbiguous reports whether the arguments of a text could also be divided at another place:
+//
+//	ztx[%s/%s]    ztx[/ids/a.json//ids/a.json]
+func isAmbiguous(args, parts []string) bool {
+	for k := 1; k < len(args); k++ {
+		if strings.Contains(args[k-1], parts[k]) {
+			return true
+		}
+	}
+	return false
 }
 
 // arguments returns what a record has in place of each verb of t, or nil if it does not contain t. A verb at either end

@@ -10,6 +10,7 @@ import (
 func TestValuesIn_NamesTheVerbs(t *testing.T) {
 	for _, c := range []struct{ name, text, values, msg, want string }{
 		{"between literals", "door %s rejected %s: %s", "_ x", "door 3 rejected red card: a: b", "red card"},
+		{"the value has the separator", "door [%s/%s] is stuck", "x", "door [/a/b//a/b] is stuck", ""},
 		{"in quotes", "door %s is stuck", "x", `door "north" is stuck`, "north"},
 		{"a wrapper repeats the start", "door %s is stuck", "x", "cannot open door 1 (door 2 is stuck)", "2"},
 		{"at the end", "no door %s", "x", "no door a.b.", "a.b."},

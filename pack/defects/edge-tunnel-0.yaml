@@ -214,7 +214,7 @@ signatures:
       - repair: Run the tunneler directly on the host, or add its nameserver to the host manually.
 
   - id: defect-ziti-sdk-c-456
-    title: Tunneler stops hosting a service after losing its edge router
+    title: Tunneler can stop hosting a service after a session request fails
     category: defects
     severity: error
     program: edge-tunnel

@@ -109,7 +109,15 @@ signatures:
     program: edge-tunnel
     texts:
       - controller reported OIDC_AUTH capability without OIDC API version
-    bug: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.18.3', conclusive: false}
+    bug:
+      issue: openziti/ziti-sdk-c#1106
+      fixed: [1.18.5]
+      since: '1.18.3'
+      conclusive: false
+      unaffected:
+        title: Controller advertises OIDC without an API address
+        meaning: Controllers before 1.4.0 do this. The tunneler falls back to legacy authentication.
+        remedy: If the identity cannot authenticate, upgrade the controller to 1.4.0 or later.
     meaning: >-
       The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
       methods indefinitely at 100% CPU. A few messages at startup are harmless.

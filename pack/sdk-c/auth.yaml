@@ -404,9 +404,11 @@ signatures:
     program: edge-tunnel
     operation: authenticate with an identity provider
     texts:
-      - {text: 'ztx[%s/%s] ext auth event received', level: info, values: [file]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
-      - {text: 'ztx[%s] ext auth: %s', values: [file]} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
-    capture: [identity]
+      - {text: 'ztx[%s/%s] ext auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
+      - 'ztx[%s] ext auth: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
+    capture:
+      identity: identity
+      identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
     harmless-note: >-
       This is harmless if `{quote:client-authorized}` follows immediately, meaning that a stored token was still valid.
     retried: {limit: 1h, success: [client-logged-in-by-browser], once: true}
@@ -415,7 +417,7 @@ signatures:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
       - repair: Log in from the desktop client, or open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file,identity-file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
 
   - id: client-browser-login-failed
@@ -429,8 +431,12 @@ signatures:
       - redirect_uri was not called in time # ziti-sdk-c/library/ext_oidc.c, from 1.1.1
       - controller did not respond within %sms; closing browser callback # ziti-sdk-c/library/ext_oidc.c, from 1.16.0
       - 'no code parameter found: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.1.0
-      - {text: 'ztx[%s/%s] authorization flow cannot continue: %s', values: [file]} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.3.5
-    capture: [identity, ctx, provider]
+      - 'ztx[%s/%s] authorization flow cannot continue: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.3.5
+    capture:
+      identity: identity
+      ctx: ctx
+      provider: provider
+      identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
     retried: {limit: 10m, success: [client-logged-in-by-browser], once: true}
     meaning: Authentication did not complete, so the identity has no services.
     causes:
@@ -467,7 +473,7 @@ signatures:
       - repair: Restore the client's connection to the controller, then log in again.
         for: controller-did-not
       - repair: Log in again and complete the flow in the browser (ziti-edge-tunnel 1.3 and later).
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
+        command: '@tunneler ext-jwt-login -i {.file,identity-file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
         for: redirect-uri-not
       - investigate: If the identity provider accepts the login, find out why the controller rejects the token.

@@ -406,7 +406,7 @@ signatures:
     meaning: >-
       After a failed request, the client tries another known controller, if it has one. A new address that the
       controller supplies also replaces the old one in the identity file.
-    see-also: ziti-edge-tunnel before 1.3.3 may not save the new address; see `defect-ziti-tunnel-sdk-c-1073`.
+    see-also: ziti-edge-tunnel before 1.2.9 may not save the new address; see `defect-ziti-tunnel-sdk-c-1073`.
 
   - id: client-controller-capability-unknown
     title: Controller reported a capability that the client does not know

@@ -33,8 +33,9 @@ reasons:
         if: {text: [dial tcp, write udp]}
       - {id: listen-tcp, if: {text: [listen tcp, listen udp]}}
       - {id: access-denied, if: {text: [Access is denied]}}
-      - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/]}}
+      - {id: not-a-file, if: {text: [listen tcp, listen udp, dial tcp, dial unix, write udp, /dev/, tun device]}}
       - {id: listen, if: {text: [listen, bind], not-text: [listen unix]}}
+      - {id: no-path, if: {text: [tun device]}}
     steps:
       - check: Check the outbound firewall rules, and any SELinux, AppArmor or systemd restrictions on the process.
         run-on: '{.at|the affected host}'
@@ -43,7 +44,7 @@ reasons:
         command: sudo namei -l {.path}
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
-        for: not listen-tcp or outbound
+        for: not listen-tcp or outbound or no-path
       - check: Check the service's user and capabilities.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
         run-on: '{.at|the affected host}'

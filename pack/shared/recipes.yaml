@@ -765,7 +765,7 @@ recipes:
       # The controller's ID is the common name of identity.cert, which may be this certificate.
       - do: >-
           Reissue the server certificate with its current SANs and any missing ones, listing IP SANs in `IP_ADDRESSES`.
-          If the CA has no trust domain, give `--spiffe-id` the full URI (CLI 1.6 or later). Omit that flag only for a
+          If the CA has no trust domain, give `--spiffe-id` the full URI (CLI 1.2.1 or later). Omit that flag only for a
           standalone controller that needs no SPIFFE ID.
         command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${KEY_NAME:?the name of the server key}" --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|its ID in the member list (any name if standalone)} --allow-overwrite
         run-on: the host that holds the CA

@@ -45,7 +45,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	if len(fault.Edges) > 0 {
 		at.Text = fault.Edges[0].Line.Text
 	} else if c.Signature != nil { // the fault is in the node itself, such as a full disk
-		at.Text = c.LastLine().Text
+		at.Text, at.Kind = c.LastLine().Text, c.Scope.Node(c.LastLine().Node).Kind
 	}
 	atPlace := at
 	atPlace.Shows = func(id rules.SharedCause, _ []string) logic.Truth { return at.Shows(id, fault.Place.Names()) }
