@@ -11,9 +11,7 @@ signatures:
     texts:
       - invalid --log-* flags # ziti/run/root.go, from 2.1.0-pre1
       - unable to build log handler # ziti/run/root.go, from 2.1.0-pre1
-    meaning: >-
-      The controller, router or tunneler rejected the value of `--log-formatter`, `--log-queue-size`,
-      `--log-block-threshold` or `--log-summary-interval`.
+    meaning: The controller, router or tunneler rejected the value of a `--log-*` flag.
     causes:
       - cause: The command line or the package's `ZITI_ARGS` has a typo.
         check: >-

@@ -219,11 +219,9 @@ signatures:
     severity: error
     program: edge-tunnel
     texts:
-      - failed to get session for service
+      - connect retry in invalid state
     bug: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], conclusive: false}
-    meaning: >-
-      If the API session is invalid during a rebind, the tunneler logs `connect retry in invalid state` and never
-      retries. `failed to get session` alone shows only that a session request failed, for a bind or a dial.
+    meaning: If the API session is invalid during a rebind, the tunneler never retries that bind.
     steps:
       - repair: Restart the hosting tunneler if the service has no terminators.
         warning: restarting drops all connections through this tunneler.

@@ -322,8 +322,6 @@ signatures:
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [errorType, error]
     harmless-note: One occurrence is harmless if no failed dial follows.
-    harmless:
-      - {without: [tunnel-dial-failed], within: 1m}
     retried: {}
     meaning: The request for a service session failed. The dial or bind fails unless a retry succeeds.
     causes:

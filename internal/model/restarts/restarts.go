@@ -79,7 +79,8 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 			if loop.Reason != "" && loop.Line.Level == event.LevelFatal {
 				fatal = loop.Line
 			}
-			if fatal != nil || loop.Reason != "" && prev.Start == nil { // an exit before the banner is only an error
+			failsBeforeBanner := loop.Reason != "" && prev.Start == nil // such an exit is logged only as an error
+			if fatal != nil || failsBeforeBanner {
 				captures = append(captures, nodes.Fields("fatal", "yes", "error", loop.Reason)...)
 			}
 			fact := f.set.AddFact("restart-loop", n.Name, turns[k-2].At, captures,

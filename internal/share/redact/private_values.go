@@ -66,7 +66,7 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 // beforeHost has what precedes the host in a URL, a transport address or a network error.
 var beforeHost = []string{"://", "tls:", "tcp:", "udp:", "dial tcp ", "dial udp "}
 
-// learnHostOf learns the host in a value that is replaced as a whole, because a finding may name that host alone. The
+// learnHostOf learns the host in a value that is replaced as a whole, because other lines may name it alone. The
 // address may no longer parse: in tls:secrets:6262, the port has been taken for a secret.
 func (r *Redactor) learnHostOf(v string) {
 	for _, prefix := range beforeHost {
