@@ -111,6 +111,11 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 				`"time":"2026-03-02T08:00:00.000Z"}` + "\n",
 			`reported "quux lattice drifted"`, "does not match a known problem",
 		},
+		"an unknown error of the OIDC library": {
+			`2026/03/02 08:00:00 ERROR request error oidc_error.parent="quux lattice drifted" ` +
+				"oidc_error.type=server_error\n",
+			`shows "quux lattice drifted"`, "",
+		},
 		"a value in the message": {
 			goLine("08:00:00", "error", "could not parse versions 22.04.1: Minor number must not contain leading zeroes"),
 			`osRelease=="22\.04\.1"`, "<version>",

@@ -81,7 +81,7 @@ func HasErrorPrefix(text string) bool {
 }
 
 // errorFields names the fields that hold an error, from the outermost to the innermost.
-var errorFields = []string{"err", "error", "cause"}
+var errorFields = []string{"err", "error", "cause", "oidc_error.description", "oidc_error.parent"}
 
 // errorField returns the value of the innermost error field, or "" if the event has none.
 func errorField(e *event.Event) (value string) {
