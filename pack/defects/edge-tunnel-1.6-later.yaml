@@ -117,7 +117,7 @@ signatures:
       unaffected:
         title: Controller advertises OIDC without an API address
         meaning: Controllers before 1.4.0 do this. The tunneler falls back to legacy authentication.
-        remedy: If the identity cannot authenticate, upgrade the controller to 1.4.0 or later.
+        remedy: If the identity cannot authenticate, upgrade the controller.
     meaning: >-
       The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
       methods indefinitely at 100% CPU. A few messages at startup are harmless.

@@ -167,7 +167,7 @@ signatures:
     harmless-note: A few are expected after sleep or a network change.
     retried: {noise: 30}
     meaning: >-
-      The likeliest cause of this error (ERR_ABRT) is a dial that stayed unanswered for about 40 seconds. The tunneler
+      The likeliest cause of this error (ERR_ABRT) is a dial that got no response for about 40 seconds. The tunneler
       also logs it after a failed write or an expired TCP keepalive.
     causes:
       - cause: The client is not connected to an edge router, or loses packets on the way to it.

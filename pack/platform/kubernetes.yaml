@@ -245,6 +245,7 @@ signatures:
     severity: critical
     program: deployment
     texts:
+      - couldn't find key %s in Secret %s # kubernetes 1.31
       - {text: couldn't find key %s in Secret %s/%s, values: [_, namespace, name]} # kubernetes 1.31
     meaning: The secret exists but does not contain the key that the pod references, so the container cannot start.
     causes:

@@ -483,6 +483,7 @@ signatures:
     operation: dial a service
     texts:
       - {text: 'failed to get ''%s'' session for service[%s]: %s(%s)', quote: session-refused, values: [_, service]} # ziti-sdk-c/library/connect.c, from 0.30.1
+      - {text: failed to get session for service, generic: true} # ziti-sdk-c/library/connect.c, older releases
       - {text: 'failed to load service[%s]: %s/%s', values: [service]} # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, code]
     harmless-note: A single UNAUTHORIZED is expected during re-authentication.

@@ -959,3 +959,4 @@ moved:
   - {from: helm-failed, to: helm-rolled-back-by-itself, texts: ['due to atomic being set']}
   - {from: oidc-request-error, to: oidc-request-not-found, texts: ['request not found']}
   - {from: defect-desktop-edge-win-852, to: client-key-not-created, texts: [unsupported EC key size]}
+  - {from: defect-ziti-sdk-c-456, to: client-session-refused, texts: [failed to get session for service]}
