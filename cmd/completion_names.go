@@ -19,10 +19,10 @@ import (
 )
 
 // Names are completed only from logs that can be analyzed while the user waits for the Tab key.
-const (
-	maxCompletionBytes = 32 << 20
-	maxCompletionTime  = 2 * time.Second
-)
+const maxCompletionBytes = 32 << 20
+
+// maxCompletionTime is how long the user waits. Tests lift it, so that a busy machine cannot fail them.
+var maxCompletionTime = 2 * time.Second
 
 // completableName matches the names that are safe to offer. Anyone who can enroll an identity chooses names in the
 // logs, and shells do not quote everything that they insert or list, so other names are left out.

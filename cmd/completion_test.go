@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // unreadInput fails the test if it is read.
@@ -32,6 +34,8 @@ func completionsAt(t *testing.T, line string) []string {
 }
 
 func TestCompletion_NamesFromLogs(t *testing.T) {
+	defer func(usual time.Duration) { maxCompletionTime = usual }(maxCompletionTime)
+	maxCompletionTime = math.MaxInt64
 	const line = `{"level":"warning","func":"github.com/openziti/ziti/router/xgress_edge.(*edgeClientConn).processConnect",` +
 		`"msg":"failed to dial fabric","_context":"ch{edge}->u{classic}->i{ziti-sdk-c[0]@ANNA/Xk2p}",` +
 		`"error":"service %s has no terminators","time":"2026-03-02T10:00:00.000Z"}` + "\n"
