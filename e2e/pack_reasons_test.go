@@ -1,6 +1,10 @@
 package e2e
 
-import "testing"
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
 
 func TestReasons_AreNoMoreSpecificThanTheError(t *testing.T) {
 	t.Parallel()
@@ -81,4 +85,16 @@ func TestMentions_ServiceNameWithSpaces(t *testing.T) {
 			t.Errorf("before %q: got %v, want my wiki", rest, refs)
 		}
 	}
+}
+
+func TestReasons_UsersReasonKeepsLinesThatWereSplitOff(t *testing.T) {
+	t.Parallel()
+	const own = "version: 1\nreasons:\n" +
+		"  - {id: timed-out, summary: ask the NOC, owner: network, texts: [i/o timeout], meaning: Call them.}\n"
+	path := filepath.Join(t.TempDir(), "site.yaml")
+	if err := os.WriteFile(path, []byte(own), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, out, _ := runZlog(t, "", "explain", "--rules", path, "read udp 192.0.2.1:4000->192.0.2.53:53: i/o timeout")
+	checkText(t, out, "the NOC", "UDP read timed out")
 }

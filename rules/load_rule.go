@@ -56,6 +56,9 @@ func (l *fileLoader) addReason(r *Reason) {
 		l.d.errs.add(r.pos, r.ID, "this reason is already defined in %s", where)
 	}
 	l.set.reasonByID[r.ID] = r
+	if !l.file.Builtin {
+		l.set.undoSplitsOf(r)
+	}
 }
 
 func (l *fileLoader) addSignature(id string, n *yaml.Node) {

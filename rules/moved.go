@@ -259,6 +259,17 @@ func (s *Set) applyDiagnosisMoves() {
 	}
 }
 
+// undoSplitsOf drops the built-in reasons that were split from one that a user replaces, since their more specific
+// texts would take its lines.
+func (s *Set) undoSplitsOf(r *Reason) {
+	for _, mv := range s.moves {
+		// Only the compiled pack has no positions for reasons.
+		if to := s.reasonByID[mv.To]; mv.From == r.ID && to != nil && (to.pos.file == "" || s.builtin[to.pos.file]) {
+			delete(s.reasonByID, mv.To)
+		}
+	}
+}
+
 // restrict returns conditions of which one holds for a line if c does and the line has moved.
 func (mv *Move) restrict(c *Condition) []Condition {
 	if len(mv.Texts) == 0 {

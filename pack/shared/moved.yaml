@@ -960,3 +960,4 @@ moved:
   - {from: oidc-request-error, to: oidc-request-not-found, texts: ['request not found']}
   - {from: defect-desktop-edge-win-852, to: client-key-not-created, texts: [unsupported EC key size]}
   - {from: defect-ziti-sdk-c-456, to: client-session-refused, texts: [failed to get session for service]}
+  - {from: timed-out, to: udp-timed-out}
