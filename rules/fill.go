@@ -69,11 +69,11 @@ func (value ValueFunc) First(names string) string {
 		if !isHost && !isPort || of == "" { // {.host} is a parameter, not part of an address
 			continue
 		}
-		if parts := hostAndPort().FindStringSubmatch(value(of)); parts != nil {
+		if host, port := splitEndpoint(value(of)); host != "" {
 			if isPort {
-				return parts[2]
+				return port
 			}
-			return strings.Trim(parts[1], "[]")
+			return host
 		}
 	}
 	return ""
