@@ -19,7 +19,7 @@ signatures:
     when: # channel/impl.go, from 2.1.0. In 2.0, this message only means that the channel had closed meanwhile.
       - {msg: '{quote:router-side-underlay-late}', _context: {prefix: 'ch{ctrl/'}, error: {not: not accepted}}
     capture:
-      endpoint: endpoint
+      endpoint: [endpoint, {field: _context, regex: ' @(\S+)$'}]
       ctrlId: [ctrlId, {field: _context, regex: '^ch\{ctrl/([^}]+)'}]
       detail: detail
       error: error
@@ -27,7 +27,7 @@ signatures:
     harmless-note: >-
       This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
       unreachable controller cannot use this router.
-    retried: {limit: 10m, subject: [_context]}
+    retried: {limit: 10m, subject: [endpoint]}
     meaning: Without a control channel, the controller cannot route new circuits through this router.
     resolved-meaning: During the outage, the controller could not route new circuits through the router.
     causes:

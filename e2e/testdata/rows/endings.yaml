@@ -33,6 +33,19 @@ still-down:
   with: [router-cannot-reach-controller ongoing 09:00:05-]
   without: [router-cannot-reach-controller over 09:00:05-09:15:01]
 
+# A router that has lost ctrl3 is restarted. It connects to ctrl2 and ctrl1, and fails to reach ctrl3 as before.
+still-failing/futile-restart:
+  logs:
+    er1:
+      - 09:00:05..09:15/5s control-fails ctrl3 connect:_connection_refused
+      - 09:15:01 router-stops
+      - 09:15:04 router-starts er1
+      - 09:15:04 control-dialed ctrl1
+      - 09:15:04 control-dialed ctrl2
+      - 09:15:05..09:15:25/4s control-dial-fails ctrl3 connect:_connection_refused
+  with: [router-cannot-reach-controller ongoing 09:00:05-]
+  without: [router-cannot-reach-controller unknown 09:00:05-]
+
 # Quorum returns at 19:35, and requests still fail five minutes later.
 cluster-recovered:
   recording: testdata/logs/quorum-loss

@@ -40,6 +40,11 @@ router-stops: '{"level":"info","msg":"shutting down ziti router"}'
 router-runs: '{"level":"info","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","msg":"link already known","routerId":"er9"}'
 control-lost: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"rx error. closed peer and starting reconnection process","error":"EOF"}'
 control-fails: '{"level":"error","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnection attempt [#1] failed (dial tcp 192.0.2.3:6262: $2)"}'
+control-dial-fails: '{"level":"error","endpoint":"tls:$1.test:6262","msg":"unable to connect controller","error":"error connecting ctrl (dial tcp 192.0.2.3:6262: $2)"}'
+control-dialed: |
+  {"level":"info","endpoint":"tls:$1.test:6262","msg":"successfully connected to controller"}
+  {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}
+  {"level":"info","msg":"received server hello, replying"}
 control-back: |
   {"level":"info","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnected"}
   {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}

@@ -24,9 +24,7 @@ func (j *judge) precedesCrash(m *event.Match) bool {
 // well, and did not log the failure again as it started.
 func (j *judge) goodStartsBetween(failures []*event.Match) []time.Time {
 	return slices.DeleteFunc(status.GoodStarts(j.History, failures[0].Node), func(start time.Time) bool {
-		next, _ := slices.BinarySearchFunc(failures, start,
-			func(m *event.Match, at time.Time) int { return m.LastAt.Compare(at) })
-		return next < len(failures) && failures[next].At.Sub(start) <= event.Related
+		return recursWithin(failures, start, event.Related)
 	})
 }
 

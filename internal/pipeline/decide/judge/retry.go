@@ -117,7 +117,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	bySubject := groupBy(ms, p.subject)
 	for _, name := range textutil.SortedKeys(bySubject) {
 		lines := bySubject[name]
-		successes := j.successTimes(p, lines[0])
+		successes := j.successTimes(p, lines)
 		if p.Once && p.IsAPI {
 			successes = j.withoutEarlySuccesses(p.success, successes, lines)
 		}
@@ -155,12 +155,14 @@ func groupBy(ms []*event.Match, captures []string) map[string][]*event.Match {
 	return out
 }
 
-// successTimes returns the times, in order, of the success lines on the node of m that are about the subject of m.
+// successTimes returns the times, in order, of the success lines that are about the subject of some failures, which
+// must be in order and on one node.
 //
-// A success line that names no subject normally counts for all subjects. But a router that reconnects to one controller
-// logs three success lines, and names that controller in only one. So if the failure is logged only once, a success
-// line without a subject does not count when it is simultaneous with a success line that has one.
-func (j *judge) successTimes(p *retryPolicy, m *event.Match) []time.Time {
+// A success line that names no subject normally counts for all subjects. But a router that connects to one controller
+// logs three success lines, and names that controller in only one. So a success line without a subject does not count
+// when it is simultaneous with one that has a subject, unless the retries of the failure stop then.
+func (j *judge) successTimes(p *retryPolicy, failures []*event.Match) []time.Time {
+	m := failures[0]
 	own := solve.SubjectKey(m, p.subject)
 	anonymous := solve.SubjectKey(&event.Match{Node: m.Node}, p.subject)
 	onNode := j.Times(p.success, nil)[m.Node]
@@ -169,15 +171,23 @@ func (j *judge) successTimes(p *retryPolicy, m *event.Match) []time.Time {
 	}
 	all := j.Times(p.success, p.subject)
 	unnamed := all[anonymous]
-	if p.Once {
+	if len(unnamed) < len(onNode) {
 		unnamed = slices.DeleteFunc(slices.Clone(unnamed), func(t time.Time) bool {
-			return countAround(onNode, t) > countAround(all[anonymous], t)
+			retriesStop := !p.Once && !recursWithin(failures, t, health.RetryGap)
+			return !retriesStop && countAround(onNode, t) > countAround(all[anonymous], t)
 		})
 	}
 	if len(all[own]) == 0 {
 		return unnamed
 	}
 	return slices.SortedFunc(slices.Values(slices.Concat(all[own], unnamed)), time.Time.Compare)
+}
+
+// recursWithin reports whether one of some sorted failures is logged within a period after a time.
+func recursWithin(failures []*event.Match, from time.Time, period time.Duration) bool {
+	next, _ := slices.BinarySearchFunc(failures, from,
+		func(m *event.Match, at time.Time) int { return m.LastAt.Compare(at) })
+	return next < len(failures) && failures[next].At.Sub(from) <= period
 }
 
 // countAround returns how many of the sorted times are simultaneous with t.
