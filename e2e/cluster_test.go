@@ -106,7 +106,7 @@ func TestCluster_OneNodesView(t *testing.T) {
 		name, log, want, never string
 	}{
 		{"voter-off", "ctrl1", "ctrl3 is unreachable", "partition"},
-		{"partition", "ctrl1", "ctrl1 has no leader, and quorum may be lost: ctrl2 and ctrl3 are unreachable", "cluster has lost quorum"},
+		{"partition", "ctrl1", "This controller has no leader, and quorum may be lost: ctrl2 and ctrl3 are unreachable", "cluster has lost quorum"},
 		{"dead-voter-then-stop", "ctrl2", "4 voters, of which 2 are missing", "partition"},
 		{"dead-voter-then-stop-v2.1", "ctrl2", "2 of 4 voters are missing", "still has quorum"},
 		{"member-joins", "ctrl4", "No problems found", "no leader"},

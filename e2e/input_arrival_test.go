@@ -195,6 +195,9 @@ func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
 				write(rand.New(rand.NewPCG(*arrivalSeed, uint64(n))), logs, files)
 				got := diagnoseFiles(t, files)
 				names := form != "cat" || len(logs) > 1 && !got.HasLimitation(diagnosis.LinesUnattributed)
+				if form == "merged" && len(logs) == 1 && want.Nodes[0].ID == "" { // only this form names the host
+					names = false
+				}
 				if a, b := describeIncidents(got, names), describeIncidents(want, names); a != b {
 					t.Errorf("got\n%s\nwant\n%s", a, b)
 				}

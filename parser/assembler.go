@@ -25,6 +25,7 @@ type lineInfo struct {
 	success       bool   // a command reports with this line that it succeeded
 	described     bool   // the line is part of kubectl's description of a pod, or of its events
 	clusterEvent  bool   // it is one of those events
+	pod           podRef // that the line is about, if kubectl printed it
 	marks         []int  // IDs of the literals that the filter found in the line
 	marksComplete bool   // marks is complete, so the record need not be searched again
 }
@@ -201,6 +202,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 			}
 			a.properties.add(p)
 		}
+		m.pod = podOfRow(p, m.line)
 		a.addPayload(a.root, p, nil, &s, timestamp{}, m)
 		return
 	}
@@ -212,7 +214,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 			a.properties.add(p)
 		}
 	}
-	m.described, m.clusterEvent = k == wrapKubernetesEvent, w.clusterEvent
+	m.described, m.clusterEvent, m.pod = k == wrapKubernetesEvent, w.clusterEvent, w.pod
 	a.addUnwrapped(w, k, m)
 }
 
@@ -243,6 +245,9 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 		a.omitted++
 	}
 	st := a.processStream(a.streamFor(w.stream), w, &s)
+	if s.kind > kindBlank {
+		st.noteUnit(w.unit)
+	}
 	a.wrapper = k
 	m.wanted = m.wanted || w.bypassFilter
 	m.marksComplete = m.marksComplete && !w.decoded
@@ -299,6 +304,7 @@ func (a *recordAssembler) addPayload(st *stream, p, ident []byte, s *lineShape, 
 		a.classifier.classifyAs(s, &format.WinstonBare, head)
 	}
 	m.wanted, m.success = m.wanted || s.unfiltered, a.session.addOutput(head, m.line)
+	a.recordPod(m.line, m.pod)
 	st.dump.addLeadingLine(head, s.kind, m.line)
 	torn := (m.first || m.last) && m.cutBytes == 0 && a.isTornJSON(head, s, m)
 	switch {

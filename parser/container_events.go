@@ -3,7 +3,8 @@ package parser
 import (
 	"bytes"
 	"fmt"
-	"regexp"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -72,30 +73,50 @@ var columnGap = textutil.LazyRegexp(`\s{2,}|\t`)
 func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 	w.ident = []byte("kubelet")
 	if name, ok := bytes.CutPrefix(line, []byte("Name:  ")); ok {
-		u.pod = append(u.pod[:0], bytes.TrimSpace(name)...)
-		w.stream = u.pod
-		return isValidHostOrServiceName(u.pod)
+		w.stream = bytes.TrimSpace(name)
+		u.described = podRef{name: string(w.stream)}
+		return isValidHostOrServiceName(w.stream)
+	}
+	if namespace, ok := bytes.CutPrefix(line, []byte("Namespace:  ")); ok {
+		u.described.namespace = string(bytes.TrimSpace(namespace))
 	}
 	if w.stream = nil; isEventTableHeading(line) {
-		w.stream, w.payload = u.pod, bytes.TrimSpace(line)
+		w.stream, w.payload = []byte(u.described.name), bytes.TrimSpace(line)
 		return true
 	}
-	described := len(u.pod) > 0 && len(line) > 0 && (line[0] == ' ' || describedField().Match(line))
+	described := u.described.name != "" && len(line) > 0 && (line[0] == ' ' || describedField().Match(line))
 	if described {
-		w.stream, w.payload = u.pod, bytes.TrimSpace(line)
+		w.stream, w.payload, w.pod = []byte(u.described.name), bytes.TrimSpace(line), u.described
 	}
 	if !bytes.Contains(line, []byte("Warning  ")) && !bytes.Contains(line, []byte("Normal  ")) {
 		return described
 	}
-	fields := columnGap().Split(string(bytes.TrimSpace(line)), -1)
-	for _, f := range fields {
-		if pod := podOrNodeRef.FindStringSubmatch(f); pod != nil {
-			w.stream = []byte(pod[1])
+	return unwrapEventRow(columnGap().Split(string(bytes.TrimSpace(line)), -1), w)
+}
+
+// unwrapEventRow reports whether the columns of a line are those of an event, and stores its message and object in w.
+func unwrapEventRow(columns []string, w *unwrappedLine) bool {
+	w.payload, w.clusterEvent = []byte(columns[len(columns)-1]), true
+	typeColumn := slices.IndexFunc(columns, func(c string) bool { return c == "Warning" || c == "Normal" })
+	hasObject := false
+	for _, column := range columns {
+		object := objectRef().FindStringSubmatch(column)
+		if object == nil {
+			continue
+		}
+		hasObject = typeColumn >= 0
+		switch strings.ToLower(object[1]) {
+		case "pod":
+			w.stream, w.pod = []byte(object[2]), podRef{name: object[2]}
+		case "node":
+			w.stream = []byte(object[2])
 		}
 	}
-	w.payload, w.clusterEvent = []byte(fields[len(fields)-1]), true
+	if hasObject && typeColumn == 2 { // with --all-namespaces: NAMESPACE, LAST SEEN, TYPE
+		w.pod.namespace = columns[0]
+	}
 	// users often copy only the events
-	return len(fields) > 3 && (len(w.stream) > 0 || fields[0] == "Warning" || fields[0] == "Normal")
+	return len(columns) > 3 && (hasObject || len(w.stream) > 0 || typeColumn == 0)
 }
 
 // isEventTableHeading reports whether a line is one of those above kubectl's table of events.
@@ -108,9 +129,9 @@ var (
 		`^(?:Events:\s*$|\s*Type +Reason +Age |\s*---- +------ +---|(?:NAMESPACE +)?LAST SEEN +TYPE )`)
 	// describedField matches an unindented line of kubectl describe. An error has only one space after its colon.
 	describedField = textutil.LazyRegexp(`^[A-Z][A-Za-z -]{1,24}:(?:  |\s*$)`)
+	// objectRef matches the object of an event, such as pod/ctrl1-0. "kubectl events" capitalizes its kind.
+	objectRef = textutil.LazyRegexp(`^([A-Za-z]+)/([\w.-]+)$`)
 )
-
-var podOrNodeRef = regexp.MustCompile(`^(?:pod|node)/([\w.-]+)$`)
 
 // learnYearFromSystemctl takes the year from the header of systemctl status, because the journal lines below it have
 // none.

@@ -35,6 +35,8 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 			container = r.stringValue(&m.jsonValue)
 		case "SYSLOG_IDENTIFIER":
 			tag = r.stringValue(&m.jsonValue)
+		case "_SYSTEMD_UNIT":
+			w.unit = r.stringValue(&m.jsonValue)
 		case "_PID":
 			pid = r.stringValue(&m.jsonValue)
 		case "CONTAINER_PARTIAL_MESSAGE": // Docker's driver splits lines at 16 KB, and journald at 48 KB

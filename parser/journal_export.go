@@ -26,6 +26,7 @@ type journalExport struct {
 	container  []byte
 	tag        []byte
 	pid        []byte
+	unit       []byte
 	at         timestamp
 }
 
@@ -70,6 +71,8 @@ func (e *journalExport) setField(key, value []byte) {
 		e.container = append(e.container[:0], short...)
 	case "SYSLOG_IDENTIFIER":
 		e.tag = append(e.tag[:0], short...)
+	case "_SYSTEMD_UNIT":
+		e.unit = append(e.unit[:0], short...)
 	case "_PID":
 		e.pid = append(e.pid[:0], short...)
 	case "__REALTIME_TIMESTAMP":
@@ -125,12 +128,13 @@ func (e *journalExport) reset() {
 		container: e.container[:0],
 		tag:       e.tag[:0],
 		pid:       e.pid[:0],
+		unit:      e.unit[:0],
 	}
 }
 
 // unwrap stores the entry's message, origin and time in w.
 func (e *journalExport) unwrap(w *unwrappedLine) {
-	*w = unwrappedLine{payload: stripColors(e.message), stream: e.host, at: e.at}
+	*w = unwrappedLine{payload: stripColors(e.message), stream: e.host, unit: unsafeString(e.unit), at: e.at}
 	if len(e.container) > 0 {
 		w.stream = e.container
 	}

@@ -29,6 +29,7 @@ type piece struct {
 	program     programInfo
 	process     string // the first executable that was recognized
 	mixed       bool
+	units       []string // see diagnosis.Stream.Units
 	wrapper     wrapperKind
 	records     int
 	firstLine   int // of the first record
@@ -110,6 +111,13 @@ func (p *piece) count(line int, at timestamp, wrapper wrapperKind) {
 	p.wrapper = wrapper
 }
 
+// noteUnit records the systemd unit of a record, which may be unknown.
+func (p *piece) noteUnit(unit string) {
+	if unit != "" && len(p.units) < 2 && !slices.Contains(p.units, unit) {
+		p.units = append(p.units, strings.Clone(unit))
+	}
+}
+
 // noteProcess records the executable that wrote ev. If another one takes over after a silence, a new piece starts with
 // ev, unless the lines have process IDs that tell executables apart.
 func (a *recordAssembler) noteProcess(ev *event.Event, st *stream, process string) {
@@ -168,7 +176,7 @@ func (ps *pieceSet) summarize() []diagnosis.Stream {
 			Wrapper: wrappers[p.wrapper].name, Records: p.records, Cut: p.cut, Mixed: p.mixed,
 			First: p.times.first.time(), Last: p.times.last.time(), Zoned: p.times.last.clock == event.ClockZoned,
 			YearAssumed: p.yearAssumed, FirstLine: p.firstLine, Fingerprint: p.fingerprint.summary(),
-			UndatedRun: p.undatedRun, LastRun: p.clock.run(), Dump: dump,
+			UndatedRun: p.undatedRun, LastRun: p.clock.run(), Dump: dump, Units: p.units,
 		}
 		if p.wasCut {
 			s.LastRun = p.earlierRun

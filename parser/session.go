@@ -15,12 +15,11 @@ import (
 
 // A Command is one run of a program from commands.yaml in a terminal session.
 type Command struct {
-	Name           string // its words without options, which are the same when it is tried again
-	Namespace, Pod string // that a helm or kubectl command names in the current context
-	Line, End      int    // the command line, and the last line of its output
-	Answered       bool   // it printed something, or another command follows it
-	Failed         bool   // it printed an error
-	Succeeded      bool   // it reported success, or returned without printing anything
+	Name      string // its words without options, which are the same when it is tried again
+	Line, End int    // the command line, and the last line of its output
+	Answered  bool   // it printed something, or another command follows it
+	Failed    bool   // it printed an error
+	Succeeded bool   // it reported success, or returned without printing anything
 }
 
 // FormatSession is the format of the lines by which commands report success.
@@ -70,10 +69,7 @@ var (
 	//
 	//	ziti edge login failed: EOF
 	//	ziti edge router is not available
-	sentence = textutil.LazyRegexp(`: |^[a-z -]+ (?:is|are|was|has|does|cannot) `)
-	// kubeTarget matches the namespace of a command.
-	kubeTarget   = textutil.LazyRegexp(`^(?:kubectl|helm) (?:.* )?(?:-n|--namespace)[ =]([a-z0-9-]+)(?: |$)`)
-	describedPod = textutil.LazyRegexp(`^kubectl .*describe pods?[ /]([a-z0-9][a-z0-9.-]*)(?: |$)`)
+	sentence     = textutil.LazyRegexp(`: |^[a-z -]+ (?:is|are|was|has|does|cannot) `)
 	commandError = textutil.LazyRegexp(`^(?:(?i:error)(?: from server[^:]*)?:|\[ERROR\])`)
 )
 
@@ -82,6 +78,7 @@ type terminalSession struct {
 	commands []Command
 	kind     *commandKind // of the last command; nil unless its output is understood
 	text     string       // the last command line so far
+	pod      podRef       // that the last command names
 	until    int          // the last line that can be its output
 	open     bool         // the command line ends with a backslash
 }
@@ -119,7 +116,7 @@ func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
 			return false
 		}
 		a.flush(a.root)
-		a.properties.lines, a.crash, a.unwrapper.pod = 0, crashBuffer{replaying: a.crash.replaying}, nil
+		a.properties.lines, a.crash, a.unwrapper.described = 0, crashBuffer{replaying: a.crash.replaying}, podRef{}
 		if c := s.current(m.line); c != nil && !c.Answered {
 			c.Answered, c.Succeeded = true, true
 		}
@@ -131,12 +128,7 @@ func (a *recordAssembler) addCommandLine(p []byte, m *lineInfo) bool {
 	s.open, s.until = strings.HasSuffix(s.text, `\`), m.line+maxCommandOutput
 	if c := s.current(m.line); c != nil {
 		c.Name, c.End = s.kind.name(s.text), m.line
-		if target := kubeTarget().FindStringSubmatch(s.text); target != nil && !strings.Contains(s.text, "context") {
-			c.Namespace = target[1]
-		}
-		if pod := describedPod().FindStringSubmatch(s.text); pod != nil {
-			c.Pod = pod[1]
-		}
+		s.pod = podOfCommand(s.text)
 	}
 	a.source.Continuation++
 	return true

@@ -79,13 +79,15 @@ type unwrappedLine struct {
 	payload      []byte
 	stream       []byte // host, container, pod or service
 	ident        []byte // the writer within the stream: a process, stdout or stderr; a record never spans two
+	unit         string // the writer's systemd unit
 	at           timestamp
-	partial      bool // the payload is a fragment that continues in the next line
-	omitted      bool // the collector omitted the payload because of its length
-	bypassFilter bool // bypass the filter, which cannot see the payload in the raw line
-	decoded      bool // the payload does not appear verbatim in the raw line
-	clusterEvent bool // the payload is the message of a Kubernetes event
-	nested       bool // more than one wrapper was removed
+	partial      bool   // the payload is a fragment that continues in the next line
+	omitted      bool   // the collector omitted the payload because of its length
+	bypassFilter bool   // bypass the filter, which cannot see the payload in the raw line
+	decoded      bool   // the payload does not appear verbatim in the raw line
+	clusterEvent bool   // the payload is the message of a Kubernetes event
+	pod          podRef // that a line of kubectl is about
+	nested       bool   // more than one wrapper was removed
 }
 
 // unwrapper removes wrappers from the lines of one source. It tries the most recently matched wrapper first.
@@ -95,7 +97,7 @@ type unwrapper struct {
 	roles         map[string]fieldRole
 	scratch       []byte
 	names         []byte
-	pod           []byte // the pod in the current kubectl describe output
+	described     podRef // the pod in the current kubectl describe output
 	lastKind      wrapperKind
 	sawRecordList bool              // a document held a list of records
 	sawRecord     bool              // the last object inspected was a record rather than a document

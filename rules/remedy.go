@@ -213,17 +213,24 @@ func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep 
 // expandAndFillSteps expands steps and fills in values.
 func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	inProse := func(name string) string {
+		isCapture := strings.Contains(name, ".") // the file may be named after {dial.service}
+		if v := value(name); v == "" || v != l.Unnamed || isCapture {
+			return v
+		}
+		return diagnosis.ThisNode
+	}
+	inSummary := func(name string) string {
 		if v := value(name); l.set.IsGenericName(v) {
 			return "this " + v
 		}
-		return value(name)
+		return inProse(name)
 	}
 	out := l.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
-		st.Do, st.Danger = Fill(st.Do, value), Fill(st.Danger, value)
+		st.Do, st.Danger = Fill(st.Do, inProse), Fill(st.Danger, inProse)
 		st.SetRunOn(FillRunOn(st.Machine, value, l.Lists))
-		st.Summary, st.Risk = Fill(st.Summary, inProse), Fill(st.Risk, inProse)
+		st.Summary, st.Risk = Fill(st.Summary, inSummary), Fill(st.Risk, inSummary)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
 			st.Member = Substitute(st.Member, value.First)

@@ -215,7 +215,7 @@ signatures:
         if: {text: [timeout, channel closed]}
     steps:
       - repair: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
-        command: ziti edge update edge-router {.router|the router name} --tunneler-enabled
+        command: ziti edge update edge-router {node.routerId|the ID that ziti fabric list routers shows} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.

@@ -209,7 +209,7 @@ signatures:
           Restart the process after each renewal, before the old certificate expires. For a router, replace
           `controller` with `router`.
         command: '@restart ziti-controller'
-        run-on: the host
+        run-on: the affected host
         warning: restarting a router drops all connections through it.
         impact: stop
         member: '{.another}'

@@ -20,10 +20,10 @@ signatures:
     steps:
       - check: Find the flag in the systemd unit or in `ZITI_ARGS`.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router}; grep ZITI_ARGS /opt/openziti/etc/*/service.env
-        run-on: the host
+        run-on: the affected host
       - repair: Correct or remove the flag, then start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
-        run-on: the host
+        run-on: the affected host
 
   - id: package-not-configured
     title: Controller package is installed but not configured
@@ -132,28 +132,28 @@ signatures:
     steps:
       - check: Confirm that the data is in one of these two directories.
         command: sudo ls -la /var/lib/{package-unit|ziti-controller or ziti-router}/ /var/lib/private/{package-unit|ziti-controller or ziti-router}/
-        run-on: the host
+        run-on: the affected host
       - repair: Stop the service.
         command: '@stop {package-unit|ziti-controller or ziti-router}'
-        run-on: the host
+        run-on: the affected host
         warning: if it is still running, its clients lose service until you start it again.
         impact: stop
         member: '{.another}'
       - repair: Back up both directories, which hold private keys. Ignore a tar error about one of them being missing.
         command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/$2.tgz" "$2" "private/$2"' sh {.safe-dir|a directory on another disk} {package-unit|ziti-controller or ziti-router}
-        run-on: the host
+        run-on: the affected host
       - repair: >-
           Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. With dnf, use
           `dnf reinstall`.
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
-        run-on: the host
+        run-on: the affected host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
       - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
-        run-on: the host
+        run-on: the affected host
       - confirm: Confirm that the service is running.
         command: '@status {package-unit|ziti-controller or ziti-router}'
-        run-on: the host
+        run-on: the affected host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
   - id: package-upgrade-aborted
@@ -172,20 +172,20 @@ signatures:
     steps:
       - repair: Stop the service.
         command: '@stop {package-unit|ziti-controller or ziti-router}'
-        run-on: the host
+        run-on: the affected host
         warning: its clients lose service until you start it again. Back up its data directory before you continue.
         impact: stop
         member: '{.another}'
       - repair: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
-        run-on: the host
+        run-on: the affected host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.
       - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
-        run-on: the host
+        run-on: the affected host
       - confirm: Confirm that the service is running.
         command: '@status {package-unit|ziti-controller or ziti-router}'
-        run-on: the host
+        run-on: the affected host
     samples:
       match:
         - '{"level":"error","msg":"ERROR: could not stop ziti-controller.service; aborting upgrade","time":"2026-11-22T19:35:05.123Z"}'

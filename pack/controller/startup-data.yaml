@@ -143,7 +143,7 @@ signatures:
       - repair: >-
           Free disk space or fix permissions while the controller keeps running. The leader resends the snapshot
           automatically.
-        command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
+        command: df -h {.datadir,node.datadir|the cluster.dataDir path}; sudo ls -l {.datadir,node.datadir|the cluster.dataDir path}
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
@@ -232,7 +232,7 @@ signatures:
           cluster's data.
         impact: stop
       - repair: Back up the entire data directory.
-        command: sudo cp -aH {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: sudo cp -aH {.datadir,node.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
         run-on: this controller's host
       - check: Check whether the cluster has other members, and whether they have a leader.
         command: '@cluster list'
@@ -286,7 +286,7 @@ signatures:
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - repair: If it names neither, stop the controller and back up its data unchanged.
-        command: '@stop ziti-controller && sudo cp -aH {.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && sudo cp -aH {.datadir,node.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop

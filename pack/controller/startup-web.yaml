@@ -208,7 +208,7 @@ signatures:
         check: compare `interface`, `bind` and `address` in the config file.
     steps:
       - check: Find the duplicate addresses.
-        command: sudo grep -nE '(interface|bind|address):' {.config|the configuration file}
+        command: sudo grep -nE '(interface|bind|address):' {.configuration|the configuration file}
         run-on: '{.at|the affected host}'
       - repair: Merge the two entries, or move the newer one to another port, then restart the service.
         run-on: in the configuration

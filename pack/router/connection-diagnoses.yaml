@@ -129,6 +129,7 @@ diagnoses:
         risky: true
         for: [not clock-wrong, any]
       - recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         risky: true
         for: [not clock-wrong, any]
     confirm:
@@ -144,7 +145,7 @@ diagnoses:
       - confidence: likely
         headline: '{node} rejected a router whose certificate had expired'
         steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]
-      - {confidence: certain, summary: 'Router {node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}]}
+      - {confidence: certain, summary: '{node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}]}
 
   - id: link-dialled-at-old-address
     title: Router is dialing a link peer's old address

@@ -204,7 +204,7 @@ signatures:
         command: "@log ziti-router | grep 'loading controller endpoints from' | tail -1"
         run-on: the router's host
       - check: Check that `ctrl.endpoint` is set correctly in the router's config.
-        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
+        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
         run-on: the router's host
       - repair: If the saved endpoints are outdated, move the file aside and restart the router.
         command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
@@ -544,7 +544,7 @@ signatures:
       - {id: router-data-model, if: {text: [router data model event]}}
     steps:
       - check: Validate the router data model against the controllers.
-        command: ziti fabric validate router-data-model 'name="{.router}"'
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         for: router-data-model
       - prevent: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.

@@ -94,6 +94,7 @@ signatures:
         for: not not-a-rejection
         risky: true
       - recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         for: not not-a-rejection
         risky: true
       - repair: If the router is disabled, enable it. If it was deleted, create and enroll it again.
@@ -141,7 +142,7 @@ signatures:
       - repair: If a member's address is wrong, fix it in the cluster; the router cannot override it.
         run-on: the controller's host
       - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
-        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
+        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
         run-on: the router's host
       - repair: If only the endpoints file is wrong, move it aside and restart the router.
         command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
@@ -216,7 +217,7 @@ signatures:
         run-on: the router's host
         for: [not bad-file, any]
       - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
-        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
+        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
         run-on: the router's host
       - repair: Restore ownership of the directory and file to the service account.
         command: '@restore-owner ziti-router'

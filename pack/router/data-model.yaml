@@ -42,10 +42,10 @@ signatures:
         confirmed-by: [could not unmarshal, could not marshal]
     steps:
       - check: Check whether the router has resynced, which takes up to 30 seconds.
-        command: ziti fabric validate router-data-model 'name="{.router}"'
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - repair: If differences remain, resync the router data model.
-        command: ziti fabric validate router-data-model 'name="{.router}"' --fix
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         warning: the resync can also crash a router that runs 1.3.0 to 2.0.0.
         versions: '>=1.3'
     see-also: With `gap detected`, the `error` field shows the indexes involved.
@@ -139,11 +139,11 @@ signatures:
         run-on: the router's host and the controllers' hosts
         for: [not key-missing or invalid-audience, clock-wrong]
       - check: Check whether the router data model is missing a controller's signing key.
-        command: ziti fabric validate router-data-model 'name="{.router}"'
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         for: key-missing
       - repair: If differences remain, resync the router data model.
-        command: ziti fabric validate router-data-model 'name="{.router}"' --fix
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         versions: '>=1.3'
         for: key-missing
       - repair: >-
@@ -483,10 +483,10 @@ signatures:
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
       - check: Validate the router data model against the controllers.
-        command: ziti fabric validate router-data-model 'name="{.router}"'
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - repair: If differences remain, resync the router data model.
-        command: ziti fabric validate router-data-model 'name="{.router}"' --fix
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         versions: '>=1.3'
     see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
     samples:

@@ -299,6 +299,7 @@ signatures:
       destination: destination
       serviceId: serviceId
       error: error
+      routerId: {field: text, regex: ' on \[r/([^\]]+)\]'} # if the error is relayed from another router
       backend: {field: destination, regex: '^((?:tcp|udp):[\w.-]+:\d+)$'} # only if it is well formed
     meaning: >-
       The terminator's xgress binding is unknown or misconfigured on this router, or its address cannot be parsed.
@@ -323,7 +324,7 @@ signatures:
         command: ziti fabric list terminators 'service="{serviceId}"'
       - repair: >-
           Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
-        command: ziti fabric create terminator {.service,serviceId|the service} {.router} {backend|the address as tcp:HOST:PORT}
+        command: ziti fabric create terminator {.service,serviceId|the service} {routerId,node.routerId|the ID that ziti fabric list routers shows} {backend|the address as tcp:HOST:PORT}
       - check: Check that the replacement is listed, and note the ID of the incorrect terminator.
         command: ziti edge list service terminators {.service,serviceId|the service}
       - repair: Once the replacement exists, delete the incorrect terminator.
@@ -347,7 +348,12 @@ signatures:
     operation: dial a service
     texts:
       - invalid link destination %s # router/forwarder/forwarder.go
-    capture: [circuitId, ctrlId, linkId, error]
+    capture:
+      circuitId: circuitId
+      ctrlId: ctrlId
+      linkId: linkId
+      error: error
+      routerId: {field: text, regex: ' on \[r/([^\]]+)\]'} # if the error is relayed from another router
     harmless-note: Isolated occurrences are expected just after a link fails.
     retried: {subject: [linkId]}
     meaning: >-
@@ -361,7 +367,7 @@ signatures:
     steps:
       - repair: If the errors are occasional, wait for the controller to reroute.
       - check: If they persist, validate the router's links against the controller.
-        command: ziti fabric validate router-links 'name="{.router}"'
+        command: ziti fabric validate router-links 'id="{routerId,node.routerId|the ID that ziti fabric list routers shows}"'
       - repair: If differences remain, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host

@@ -147,10 +147,10 @@ signatures:
         command: ziti edge list posture-checks 'true limit none'
         for: posture-check-failed
       - check: If the policies are correct, validate the router data model.
-        command: ziti fabric validate router-data-model 'name="{.router}"'
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - repair: If it differs from the controller's, resync the router data model.
-        command: ziti fabric validate router-data-model 'name="{.router}"' --fix
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         versions: '>=1.3'
     see-also: >-
       The controller is not consulted and logs nothing. The client logs the same error after `failed to connect,
@@ -189,10 +189,10 @@ signatures:
       - prevent: If the error recurs, upgrade the client.
         run-on: the client's host
       - check: If every client of one router fails, check its data model for stale signing keys.
-        command: ziti fabric validate router-data-model 'name="{.router}"'
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - repair: If it differs from the controller's, resync the router data model.
-        command: ziti fabric validate router-data-model 'name="{.router}"' --fix
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         versions: '>=1.3'
     see-also: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
 

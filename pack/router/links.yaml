@@ -320,7 +320,7 @@ signatures:
         check: look for `unable to connect controller` or `disconnected` nearby.
     steps:
       - check: Check whether the controller is missing any of the router's links.
-        command: ziti fabric validate router-links 'name="{.router}"'
+        command: ziti fabric validate router-links 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
       - repair: If links are missing, restart the router during a quiet period so that it reports them again.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -397,7 +397,7 @@ signatures:
       - check: If this persists, check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
       - check: Once it is connected, validate the router's links against the controller.
-        command: ziti fabric validate router-links 'name="{.router}"'
+        command: ziti fabric validate router-links 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
     samples:
       match:
         - '{"ctrlId":"ctrl1","linkId":"5LXnjQEcgKMM2xT4BFj3pD","file":"github.com/openziti/ziti/v2/router/link/link_registry.go:847","level":"error","msg":"timeout sending link fault","time":"2026-11-22T20:02:53.424Z"}'

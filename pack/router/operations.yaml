@@ -54,11 +54,11 @@ signatures:
     causes:
       - id: health-checker
         cause: A `healthChecks` setting is invalid, such as an interval of 0.
-        check: run `grep -n -A10 healthChecks <config>`.
+        check: run `grep -n -A10 healthChecks <configuration>`.
         if: {text: [health checker]}
     steps:
       - check: Find the `healthChecks` section, and remove it to use the defaults.
-        command: sudo grep -n -A10 healthChecks {.config|the configuration file}
+        command: sudo grep -n -A10 healthChecks {.configuration|the configuration file}
         run-on: the router's host
         for: health-checker
       - repair: Start the router if systemd has not already restarted it.
@@ -100,10 +100,10 @@ signatures:
       routers.
     causes:
       - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
-        check: run `grep -n -A4 '^proxy' <config>`.
+        check: run `grep -n -A4 '^proxy' <configuration>`.
     steps:
       - repair: 'Nest `type: http` and `address: <host>:<port>` under `proxy:`.'
-        command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
+        command: sudo grep -n -A4 '^proxy' {.configuration|the configuration file}
         run-on: the router's host
       - repair: Restart the router.
         command: '@restart ziti-router'
@@ -193,10 +193,10 @@ signatures:
       - repair: Take no action; the controller withdrew a config that this router had never applied.
         for: removal
       - check: List the `configs` assigned to the router.
-        command: ziti edge list edge-routers 'name="{.router}"' -j
+        command: ziti edge list edge-routers 'id="{node.routerId|the ID that ziti fabric list routers shows}"' -j
         for: not removal
       - repair: Remove the config of type `configType` by listing only the configs to keep.
-        command: ziti edge update edge-router {.router} --config {.config-to-keep|the config to keep}
+        command: ziti edge update edge-router {node.routerId|the ID that ziti fabric list routers shows} --config {.config-to-keep|the config to keep}
         versions: '>=2.1'
         warning: this replaces the whole list, so any config that you omit is removed.
         for: not removal

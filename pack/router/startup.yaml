@@ -102,7 +102,6 @@ signatures:
       - could not load [edge.csr] nor [csr] sections, see warnings # router/internal/edgerouter/config.go, until 1.1.20
     capture:
       error: error
-      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       The router exited because it could not load `csr` or `edge.csr`, which defines the contents of its certificates.
       In 1.4 and later, non-edge routers need this section too.
@@ -120,7 +119,7 @@ signatures:
       - repair: >-
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
-        command: 'sudo grep -n -A14 csr: {.config,config-path|the configuration file}'
+        command: 'sudo grep -n -A14 csr: {.configuration|the configuration file}'
         run-on: the affected host
       - check: Print a sample configuration for this version to compare with yours.
         command: ziti create config router edge --routerName example
@@ -154,7 +153,6 @@ signatures:
       - required value [listeners[%s].options] for edge binding not found # router/env/config_edge.go
     capture:
       error: error
-      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       An `edge` section requires a valid edge listener, so the router exited. Any index in the message counts
       `listeners` entries from 0.
@@ -170,7 +168,7 @@ signatures:
         check: run `grep -n '^edge'` on the config file.
     steps:
       - repair: 'Add or correct the `binding: edge` entry under `listeners`.'
-        command: sudo grep -n -A6 '^listeners' {.config,config-path|the configuration file}
+        command: sudo grep -n -A6 '^listeners' {.configuration|the configuration file}
         run-on: the affected host
       - repair: >-
           If the router should not serve clients, move `edge.csr` to the top level, and remove `edge` and its listener.
@@ -228,7 +226,6 @@ signatures:
       - cannot parse [ctrl/bind] (no network interface found for %s) # router/env/config.go
     capture:
       error: error
-      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       The router exited because it could not parse a controller endpoint or find the interface named in `ctrl.bind`.
     causes:
@@ -242,12 +239,12 @@ signatures:
       - {id: ctrl-endpoints, if: {text: [ctrl/endpoints]}}
     steps:
       - repair: "Set `endpoint: tls:<host>:<port>`, using the controller's control plane port."
-        command: sudo grep -n -A4 '^ctrl' {.config,config-path|the configuration file}
+        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
         run-on: the affected host
         for: not ctrl-bind or ctrl-endpoints
       - repair: >-
           Make `ctrl.endpoints` a list with one `tls:<host>:<port>` entry for each controller's control plane port.
-        command: sudo grep -n -A8 '^ctrl' {.config,config-path|the configuration file}
+        command: sudo grep -n -A8 '^ctrl' {.configuration|the configuration file}
         run-on: the affected host
         for: ctrl-endpoints
       - repair: Set `ctrl.bind` to one of the host's interfaces, or remove it.
@@ -293,7 +290,6 @@ signatures:
       - error creating Xlink listener (%s) # router/router.go, until 2.1.0-pre1
     capture:
       error: error
-      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: The router exited because it could not load a link listener, a link dialer or another `link` setting.
     causes:
       - cause: 'An entry is missing `binding: transport`, or a listener is missing `bind`.'
@@ -309,7 +305,7 @@ signatures:
         if: {not-text: [error parsing … address in listener config, must provide, must express, must be an integer, "missing 'bind'"]}
     steps:
       - repair: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
-        command: sudo grep -n -A12 '^link' {.config,config-path|the configuration file}
+        command: sudo grep -n -A12 '^link' {.configuration|the configuration file}
         run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
@@ -406,7 +402,7 @@ signatures:
       - {id: address-already-in, if: {text: [address already in use]}}
     steps:
       - repair: Correct the `link` setting named in the message.
-        command: sudo grep -n -A12 '^link' {.config|the configuration file}
+        command: sudo grep -n -A12 '^link' {.configuration|the configuration file}
         run-on: the affected host
         for: apply-local-link
       - check: Find the process that is using the port.
@@ -481,7 +477,7 @@ signatures:
         for: permission-denied
         risky: true
       - repair: Correct the `listeners` entry according to the error in parentheses.
-        command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
+        command: sudo grep -n -A12 '^listeners' {.configuration|the configuration file}
         run-on: the affected host
         for: [not address-already-in or permission-denied, any]
       - repair: Start the router if systemd has not already restarted it.
@@ -509,7 +505,6 @@ signatures:
     capture:
       error: error
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
-      config-path: {field: configFile, regex: '^(/.+)'} # a relative path works only in the service's directory
     meaning: >-
       A `ctrl.listeners` entry, which lets controllers dial the router in 2.0 and later, is invalid or its port could
       not be bound. The router exited.
@@ -529,7 +524,7 @@ signatures:
       - repair: >-
           Correct the `ctrl.listeners` entry, or free its port if that is in use. A router that dials its controllers
           does not need the entry.
-        command: sudo grep -n -A8 '^ctrl' {.config,config-path|the configuration file}
+        command: sudo grep -n -A8 '^ctrl' {.configuration|the configuration file}
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
@@ -561,9 +556,9 @@ signatures:
       advertised}.
     causes:
       - cause: The `advertise` address was changed after enrollment.
-        check: compare `grep -n advertise <config>` with `openssl x509 -noout -ext subjectAltName -in <server-cert>`.
+        check: compare `grep -n advertise <configuration>` with `openssl x509 -noout -ext subjectAltName -in <server-cert>`.
       - cause: The address was missing from `csr.sans` at enrollment.
-        check: run `grep -n -A14 'csr:' <config>`.
+        check: run `grep -n -A14 'csr:' <configuration>`.
       - cause: The router was upgraded from a version before 1.4, which did not validate the address.
         check: the configuration has not changed.
     steps:
@@ -581,6 +576,7 @@ signatures:
         risky: true
         for: any
       - recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         risky: true
         for: any
     see-also: >-

@@ -62,18 +62,18 @@ signatures:
         if: {text: [invalid service]}
     steps:
       - check: Check whether one of the router's policies for the service is missing.
-        command: ziti edge policy-advisor identities {routerId} {service} -q
+        command: ziti edge policy-advisor identities {routerId,node.routerId} {service} -q
         for: no-service-policy or no-router-policy
       - repair: If the service is not allowed on this router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{routerId}
+        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{routerId,node.routerId}
         for: not invalid-service
         risky: true
       - repair: If the router's identity is not allowed on this router, create an edge router policy.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles @{routerId} --edge-router-roles @{routerId}
+        command: ziti edge create edge-router-policy {.policy} --identity-roles @{routerId,node.routerId} --edge-router-roles @{routerId,node.routerId}
         for: not invalid-service
         risky: true
       - repair: If the router should host the service, recreate its Bind policy.
-        command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{routerId}
+        command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{routerId,node.routerId}
         for: invalid-service
         risky: true
       - repair: Wait up to 3 minutes for the router to retry.

@@ -257,7 +257,7 @@ signatures:
       - {id: end-end-encrypted, if: {text: [end-to-end-encrypted]}}
     steps:
       - check: Check whether the service still requires encryption.
-        command: ziti edge list services 'name="{.service}" or id="{.service}"'
+        command: ziti edge list services 'name="{.service,serviceId}" or id="{.service,serviceId}"'
       - repair: If encryption was turned off on purpose, or no key could be generated, restart the application.
         warning: restarting drops the application's connections.
       - repair: If clients connect through a router's listener, have them use a tunneler or an SDK instead.

@@ -5,9 +5,9 @@ version: 1
 installations:
   targets:
     - {run-on: "the affected host|this host|its host|the host that wrote the line|this computer|the host of the program|where the program runs"}
-    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR'}
-    - {component: router, run-on: "the router's (?:host|machine)", commands: ziti-router}
-    - {component: tunneler, run-on: "the (?:client|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
+    - {component: controller, run-on: "(?:the|this) controller's (?:host|machine)|the controller(?: that logged the message)?", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR'}
+    - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: ziti-router}
+    - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
   types:
     - id: package

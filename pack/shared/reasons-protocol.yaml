@@ -87,7 +87,7 @@ reasons:
       - repair: Write the URL with its scheme, as `http://<host>:<port>` or `https://<host>:<port>`.
         for: unsupported-protocol-scheme
       - check: Find the address in the configuration.
-        command: grep -nF "{.address,.value}" {.file|the configuration file}
+        command: grep -nF "{.address,.value}" {.file,.configuration|the configuration file}
         run-on: '{.at|the affected host}'
         for: not unsupported-protocol-scheme or raft-peer or received
       - repair: >-
@@ -143,7 +143,7 @@ reasons:
         command: printenv | grep -i proxy
         run-on: '{.at|the affected host}'
       - check: If the process runs as a service, look in its unit and its configuration too.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.configuration|the configuration file}
         run-on: '{.at|the affected host}'
       - repair: If the proxy is required, ask its administrator to allow the host and port.
       - repair: If it is not required, remove the setting and restart the process.
@@ -433,7 +433,7 @@ reasons:
         if: {text: [parsing]}
     steps:
       - check: Search the configuration for the value quoted in the message.
-        command: grep -nF "{.value}" {.file|the configuration file}
+        command: grep -nF "{.value}" {.file,.configuration|the configuration file}
         run-on: '{.at|the affected host}'
       - repair: Correct the value, using a plain number, `true`, `false` or a duration such as 30s or 24h, and retry.
         run-on: '{.at|the affected host}'

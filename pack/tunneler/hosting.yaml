@@ -115,7 +115,7 @@ signatures:
         if: {text: [failed to setup options]}
     steps:
       - check: Inspect the service's host config.
-        command: ziti edge list service configs {.service} -j
+        command: ziti edge list service configs {.service,serviceId} -j
       - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
       - repair: Correct the file and apply it; the tunneler picks up the change automatically.

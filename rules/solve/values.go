@@ -21,6 +21,12 @@ func (a *Solution) List(name string) []string {
 	return nil
 }
 
+// BindsNode reports whether a placeholder stands for a node that one of the steps is `at`.
+func (a *Solution) BindsNode(name string) bool {
+	_, ok := a.nodes.get(name)
+	return ok
+}
+
 // Blamed returns the nodes that a solution's variant blames, as far as they are known.
 func (l *Logs) Blamed(a *Solution) []string {
 	var names []string

@@ -26,6 +26,7 @@ type Stream struct {
 	Cut         *Cut        `json:"cut,omitempty"`   // set if it was split from the lines before it
 	Mixed       bool        `json:"mixed,omitempty"` // it has lines of several executables, as a quickstart does
 	Program     string      `json:"-"`               // see parser/programs.yaml
+	Units       []string    `json:"-"`               // the first two systemd units that its records name
 	FirstLine   int         `json:"-"`               // the line of its first record
 	Fingerprint Fingerprint `json:"-"`
 	Dump        DumpEnds    `json:"-"`

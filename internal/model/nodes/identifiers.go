@@ -41,6 +41,7 @@ type Hop struct {
 func Identify(nodes []*Node, logs []*Identifiers, names inventory.Pairs) *Routers {
 	for _, l := range logs {
 		l.Node.RouterID = cmp.Or(l.RouterID, l.Node.RouterID)
+		l.Node.StatesRouterID = l.Node.StatesRouterID || l.RouterID != ""
 		l.Node.ConnectionEvents = append(l.Node.ConnectionEvents, l.Connections.Events()...)
 	}
 	identifyRoutersByCircuits(logs)

@@ -41,11 +41,12 @@ type Node struct {
 	Last      time.Time
 	Lifetimes []*process.Lifetime
 
-	HasController bool // if set, router startups and shutdowns are those of an embedded router
-	Matches       []*event.Match
-	Significant   []*event.Match // the matches that have an effect or a member list
-	Dropped       []*event.Match // the matches that report dropped log lines
-	Witnesses     []*Node        // the nodes that its log is compared with
+	StatesRouterID bool // RouterID is in its own log, and not inferred from other logs
+	HasController  bool // if set, router startups and shutdowns are those of an embedded router
+	Matches        []*event.Match
+	Significant    []*event.Match // the matches that have an effect or a member list
+	Dropped        []*event.Match // the matches that report dropped log lines
+	Witnesses      []*Node        // the nodes that its log is compared with
 
 	ConnectionEvents []connection.Event // as logged
 
@@ -58,6 +59,7 @@ type Node struct {
 	Quiet bool
 
 	baseName  string         // Name without the suffix that distinguishes clusters
+	fromFile  bool           // no line gave it a name, so it got that of its file
 	shutdowns []*event.Match // the Shutdown of each lifetime that has one
 	lineTimes []time.Time    // in order; cache for SilenceBounds
 }
@@ -297,4 +299,15 @@ func filterSignificant(all []*event.Match) []*event.Match {
 		}
 	}
 	return out
+}
+
+// Program returns the program that gives a node its kind, such as "tunnel" or "edge-tunnel", or "".
+func (n *Node) Program() string {
+	kind := n.Kind()
+	for _, p := range n.Pieces() {
+		if p.Kind == kind {
+			return p.Program
+		}
+	}
+	return ""
 }

@@ -71,10 +71,9 @@ type Outcome struct {
 	// Survey returns when each type of message appeared on a node.
 	Survey func(node string) *survey.Node
 
-	commands map[string][]parser.Command // by source
-	record   *record.Store
-	scopes   []*finding.Scope
-	whole    *finding.Scope // all clusters together
+	record *record.Store
+	scopes []*finding.Scope
+	whole  *finding.Scope // all clusters together
 }
 
 // InputOf returns the matches and facts of the cluster in which a diagnosis was found, or else of the first.

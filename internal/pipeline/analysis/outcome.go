@@ -26,7 +26,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses),
 		}},
 	}
-	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules, commands: sess.commands}
+	out := &Outcome{Result: res, History: history, Network: history.Dials, Rules: a.Rules}
 	out.record, out.Survey = sess.History.Record, sess.survey.ByNode(history)
 	filter := a.newFilter(history.Inventory, sess.from, sess.to)
 	if a.Node != "" {
@@ -78,7 +78,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 // FillCollectedValues completes the commands in the result with the names and paths in evidence files and in pasted
 // commands. Redaction knows only the names in the logs, so it must not be called for a result that will be shared.
 func (o *Outcome) FillCollectedValues() {
-	collected := plan.Collected{Result: o.Result, Rules: o.Rules, Evidence: o.Evidence, Commands: o.commands}
+	collected := plan.Collected{Result: o.Result, Rules: o.Rules, Evidence: o.Evidence}
 	collected.Fill()
 }
 

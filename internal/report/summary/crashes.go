@@ -34,7 +34,7 @@ func isPartOf(crash diagnosis.Crash, d *diagnosis.Diagnosis) bool {
 
 // stateCrashes adds some crashes to the explanation, so that no other error can hide them. If the evidence already
 // quotes the line of a crash, it only labels that line.
-func (a *Answer) stateCrashes(crashes []diagnosis.Crash) {
+func (a *Answer) stateCrashes(r *diagnosis.Result, crashes []diagnosis.Crash) {
 	var unstated []diagnosis.Crash
 	for _, crash := range crashes {
 		if !a.labelQuotedCrash(crash) && !a.isInMemberTable(crash) {
@@ -50,7 +50,7 @@ func (a *Answer) stateCrashes(crashes []diagnosis.Crash) {
 	var sentences, others []string
 	for i, crash := range unstated {
 		if i < maxQuotedCrashes {
-			sentences = append(sentences, a.describeCrash(crash))
+			sentences = append(sentences, a.describeCrash(crash, r.Nodes))
 		} else {
 			others = append(others, crash.Node)
 		}
@@ -114,11 +114,8 @@ func (a *Answer) isInMemberTable(crash diagnosis.Crash) bool {
 }
 
 // describeCrash returns a sentence that dates a crash and quotes its line.
-func (a *Answer) describeCrash(crash diagnosis.Crash) string {
-	what := crash.Node + " " + crashVerbs[crash.Kind]
-	if crash.Node == diagnosis.ThisNode {
-		what = capitalize(what)
-	}
+func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) string {
+	what := diagnosis.CapitalizeThisNode(diagnosis.Mention(nodes, crash.Node)) + " " + crashVerbs[crash.Kind]
 	when := a.Clock.At(crash.At)
 	if when != "" && crash.Untimed {
 		when = " after " + when

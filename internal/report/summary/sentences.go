@@ -14,9 +14,7 @@ func paragraph(texts ...string) string {
 	var out []string
 	for _, text := range texts {
 		for _, s := range strings.SplitAfter(EnsurePeriod(text)+" ", ". ") {
-			if s = strings.TrimSpace(s); strings.HasPrefix(s, diagnosis.ThisNode) { // a phrase, unlike real node names
-				s = capitalize(s)
-			}
+			s = diagnosis.CapitalizeThisNode(strings.TrimSpace(s))
 			if s != "" && !slices.Contains(out, s) {
 				out = append(out, s)
 			}

@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -43,7 +44,7 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 // startsAround returns the last start of a node at the onset of the incident of c, and its last start at the recovery.
 func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 	inc, node := c.Incident, c.Scope.History.Node(name)
-	if node == nil || name == diagnosis.ThisNode {
+	if node == nil {
 		return nil
 	}
 	var before, after diagnosis.Turn
@@ -53,7 +54,8 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		}
 		turn := func(when string) diagnosis.Turn {
 			at := diagnosis.Time{Time: l.From}
-			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: name + " started " + when + "."}
+			what := nodeSubject(c.Scope, name) + " started " + when + "."
+			return diagnosis.Turn{Time: at, Kind: diagnosis.NodeRestarted, What: what}
 		}
 		ahead, left := inc.From.Sub(l.From), inc.Until.Sub(l.From)
 		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Nearby && left <= finding.Together
@@ -72,4 +74,12 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		}
 	}
 	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })
+}
+
+// describeChange returns the description of a change, which may open with the node that logged it.
+func describeChange(s *finding.Scope, c *finding.Change) string {
+	if rest, ok := strings.CutPrefix(c.Description, c.Line.Node+" "); ok {
+		return nodeSubject(s, c.Line.Node) + " " + rest
+	}
+	return c.Description
 }

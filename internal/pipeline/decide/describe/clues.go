@@ -85,8 +85,8 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
 	}
-	d.Summary = textutil.AppendSentence(line.Node+" logged this at "+event.TimeOfDay(line.At)+", "+when+".",
-		rules.Fill(sig.Meaning.Get(), line.Capture))
+	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
+	d.Summary = textutil.AppendSentence(logged, rules.Fill(sig.Meaning.Get(), line.Capture))
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: line.Capture, At: at}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -43,4 +44,12 @@ func (c component) sentenceSubject() string {
 		return c.headlineSubject()
 	}
 	return "The " + cmp.Or(c.noun, "process")
+}
+
+// nodeSubject names a node at the start of a sentence: "er1" or, if it is unnamed, "The router".
+func nodeSubject(s *finding.Scope, name string) string {
+	if !s.Node(name).Unnamed {
+		return name
+	}
+	return identifyComponent(s.Rules, s.Nodes, name, "", "").sentenceSubject()
 }

@@ -113,6 +113,9 @@ func writerOf(set *rules.Set, nodes []diagnosis.Node, ev *diagnosis.Evidence, e 
 // quotation returns the sentence that quotes the error of a record.
 func quotation(who component, program, failure, record string) string {
 	quote := strings.TrimRight(decisivePart(trimAdvice(failure, record)), ". ")
+	if program == "cli" && who.node == "" { // those rules also cover the console, browsers and curl
+		return fmt.Sprintf(`The error is "%s".`, quote)
+	}
 	if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
 		return fmt.Sprintf(`The log shows "%s".`, quote)
 	}

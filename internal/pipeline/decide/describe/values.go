@@ -18,14 +18,35 @@ func loggedValues(sig *rules.Signature, line *event.Match) rules.ValueFunc {
 	return rules.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text)))
 }
 
-// inferredValues returns the values that the incident of c supplies for read-only commands: when it began, an
-// affected service and identity, and the router or address that it is about, if that is only one.
+// ownValue returns what the log of the only node of c states about that node, or "". name is "configuration", for the
+// file with which its process last started, or a property of history.History.
+func ownValue(c *finding.Linked, name string) string {
+	h := c.Scope.History
+	if len(c.Nodes) != 1 || h.Node(c.Nodes[0]) == nil {
+		return ""
+	}
+	if name != "configuration" {
+		return h.Property(c.Nodes[0], name)
+	}
+	if run := h.Node(c.Nodes[0]).LastLifetime(); run != nil && run.StartLine() != nil {
+		return c.Scope.Rules.ConfigurationIn(run.StartLine().Text)
+	}
+	return ""
+}
+
+// inferredValues returns the values that other lines supply for the read-only commands of c: when it began, the paths
+// of its node, an affected service and identity, and the router or address that it is about, if that is only one.
 func inferredValues(c *finding.Linked) rules.ValueFunc {
 	return func(name string) string {
-		if name == "time" {
+		switch {
+		case name == "time":
 			return event.JournalTime(c.From.Add(-time.Minute))
-		}
-		if c.Incident == nil {
+		case name == "configuration", name == "datadir":
+			if c.Signature == nil || c.Scope.Rules.MayRelay(c.Signature) { // the step may be for another host
+				return ""
+			}
+			return ownValue(c, name)
+		case c.Incident == nil:
 			return ""
 		}
 		lead := c.Incident.Lead()
@@ -84,7 +105,7 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	}
 	return rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
-		Shows: sharedCauses(c),
+		Shows: sharedCauses(c), Unnamed: diagnosis.OnlyUnnamed(nodes),
 	}
 }
 

@@ -46,8 +46,8 @@ func (d *draft) startAfterBug() {
 		return
 	}
 	unit := ""
-	if kind := c.Scope.Node(c.LastLine().Node).Kind; kind != diagnosis.Client { // an app only embeds the program
-		unit = d.set.UnitOf(kind, c.Signature.Program)
+	if c.Scope.Node(c.LastLine().Node).Kind != diagnosis.Client { // an app only embeds the program
+		unit = c.Unit()
 	}
 	d.prepend(d.recipeSteps(startRecipe, map[string]string{"unit": unit})...)
 }

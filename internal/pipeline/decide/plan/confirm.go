@@ -40,8 +40,8 @@ func (d *draft) confirmation() []diagnosis.Step {
 		"nodes": listNames(d.Nodes), "services": listNames(id.Services),
 		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(),
 	}
-	if n := d.onlyNodeNamedAfterFile(); n != nil {
-		values["nodes"] = "the " + cmp.Or(d.set.ComponentNoun(n.Kind, "", ""), "process")
+	if diagnosis.OnlyUnnamed(d.nodes) != "" {
+		values["nodes"] = "the " + cmp.Or(d.set.ComponentNoun(d.nodes[0].Kind, "", ""), "process")
 		values["no-host"] = "yes"
 	} else if len(d.Nodes) == 0 {
 		values["no-host"] = "yes"
@@ -54,11 +54,11 @@ func (d *draft) confirmation() []diagnosis.Step {
 	maps.Copy(values, d.placeAndPeriod())
 	if len(id.Clients) == 1 {
 		if n := d.Finding.Scope.History.Node(id.Clients[0]); n == nil || n.ZitiName != "" { // a file is no client
-			values["client"] = id.Clients[0]
+			values["client"] = diagnosis.Mention(d.nodes, id.Clients[0])
 		}
 	}
 	if len(id.Connections) > 0 {
-		values["from"], values["to"] = id.Connections[0].From, id.Connections[0].To
+		values["from"], values["to"] = diagnosis.Mention(d.nodes, id.Connections[0].From), id.Connections[0].To
 	}
 	for _, proof := range proofs {
 		if proof.applies(d) {

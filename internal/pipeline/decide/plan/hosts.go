@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -24,9 +23,15 @@ func (d *draft) nameHosts() {
 		if d.meansOwnNodes(on.Place, len(places) > 1) {
 			on.Place, on.Hosts = listNames(d.Nodes), slices.Clone(d.Nodes)
 		}
+		if transportAddress().MatchString(on.Place) {
+			on.Place = "the node at " + on.Place
+		}
 		st.SetRunOn(d.withoutFileName(on))
 	}
 }
+
+// transportAddress matches the address that stands for a node without a log, such as tls:ctrl3:6262.
+var transportAddress = textutil.LazyRegexp(`^[a-z]+:\S+:\d+$`)
 
 // meansOwnNodes reports whether a place, such as "the router's host", stands for the nodes of the finding.
 func (d *draft) meansOwnNodes(place string, hasOtherPlaces bool) bool {
@@ -58,22 +63,6 @@ func (d *draft) withoutFileName(on diagnosis.RunOn) diagnosis.RunOn {
 		return diagnosis.RunOn{Place: "the " + on.Place, Manner: on.Manner}
 	}
 	return on
-}
-
-// onlyNodeNamedAfterFile returns the only node if nothing but its source gives it a name, or else nil.
-func (d *draft) onlyNodeNamedAfterFile() *diagnosis.Node {
-	if len(d.nodes) != 1 || d.nodes[0].ID != "" {
-		return nil
-	}
-	n := &d.nodes[0]
-	if known := d.Finding.Scope.History.Node(n.Name); known != nil && known.ZitiName != "" {
-		return nil
-	}
-	namesIt := func(source string) bool { return strings.Contains(source, n.Name) }
-	if n.Name != diagnosis.ThisNode && !slices.ContainsFunc(n.Sources, namesIt) {
-		return nil
-	}
-	return n
 }
 
 // maxNamed is how many names a step lists before it counts the rest.

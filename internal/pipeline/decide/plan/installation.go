@@ -34,6 +34,7 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
 	a.detectWindows(found)
+	a.detectUnits(whole.History)
 	a.markClustered(whole)
 	for _, p := range whole.History.Parts() {
 		for _, st := range p.Now().Members {
@@ -208,6 +209,8 @@ func (a *stepAdapter) targetInstallation(
 	command string, on diagnosis.RunOn, about []string,
 ) (rules.DetectedInstallation, string) {
 	kind, one := a.detector.StepTargetKind(command, on.String())
+	named, _ := a.detector.StepTargetKind(command, "")
+	isBuiltInTunneler := kind == diagnosis.Tunneler && named == diagnosis.Router
 	var same, meant []diagnosis.Node
 	for _, n := range a.nodes {
 		if on.StartsWith(n.Name) {
@@ -216,7 +219,7 @@ func (a *stepAdapter) targetInstallation(
 		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
 			same = append(same, n)
 		}
-		kindMatches := n.Kind == kind || kind == ""
+		kindMatches := n.Kind == kind || kind == "" || isBuiltInTunneler && n.Kind == diagnosis.Router
 		if one && kindMatches && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}

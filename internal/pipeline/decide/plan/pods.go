@@ -2,12 +2,14 @@ package plan
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
+	"zlog/rules"
 )
 
 // fillPodNames completes the commands in the result with the names of the pods that "zlog collect" read.
@@ -41,31 +43,45 @@ func (in *Collected) fillPodNames() {
 		if sig := in.Rules.Signature(d.ID); sig == nil || sig.Program != "deployment" {
 			pod = evidence.Pod{}
 		}
-		complete := func(command string) string { return fillNamespace(fillVariables(command, pod), all) }
-		for i := range d.Remediation {
-			d.Remediation[i].Command = complete(d.Remediation[i].Command)
-		}
-		for i := range d.Confirm {
-			d.Confirm[i].Command = complete(d.Confirm[i].Command)
-		}
+		completeCommands(&d, func(command string) string { return fillNamespace(fillVariables(command, pod), all) })
 	}
 }
 
-// fillFromCommands completes the steps of each finding with the namespace and pod of the command that printed it.
-func (in *Collected) fillFromCommands() {
+// fillPastedPods completes the commands of each finding with the namespace and pod that its first line is about.
+func (in *Collected) fillPastedPods() {
 	for _, d := range in.Result.Diagnoses {
 		if len(d.Evidence) == 0 {
 			continue
 		}
-		cited := d.Evidence[0]
-		for _, c := range in.Commands[cited.Source] {
-			if c.Line >= cited.Line || cited.Line > c.End {
-				continue
-			}
-			for i, st := range d.Remediation {
-				d.Remediation[i].Command = fillVariables(st.Command, evidence.Pod{Namespace: c.Namespace, Name: c.Pod})
+		if pod, ok := in.pastedPod(&d.Evidence[0]); ok {
+			completeCommands(&d, func(command string) string { return fillVariables(command, pod) })
+		}
+	}
+}
+
+// pastedPod returns the pod that a line of kubectl's or Helm's output is about, and whether anything is known of it.
+func (in *Collected) pastedPod(cited *diagnosis.Evidence) (evidence.Pod, bool) {
+	for i := range in.Result.Sources {
+		source := &in.Result.Sources[i]
+		for _, p := range source.Pods {
+			if source.Name == cited.Source && p.First <= cited.Line && cited.Line <= p.Last {
+				return evidence.Pod{Namespace: p.Namespace, Name: p.Pod}, true
 			}
 		}
+	}
+	return evidence.Pod{}, false
+}
+
+// completeCommands applies complete to the commands of d, and to the checks of its causes, which quote commands.
+func completeCommands(d *diagnosis.Diagnosis, complete func(command string) string) {
+	for i := range d.Remediation {
+		d.Remediation[i].Command = complete(d.Remediation[i].Command)
+	}
+	for i := range d.Confirm {
+		d.Confirm[i].Command = complete(d.Confirm[i].Command)
+	}
+	for i := range d.Alternatives {
+		d.Alternatives[i].Check = complete(d.Alternatives[i].Check)
 	}
 }
 
@@ -112,10 +128,6 @@ func fillNamespace(command string, pods []evidence.Pod) string {
 }
 
 var (
-	// unknownValue matches the forms in which a command has a value that was not known: "${MY_POD:?the pod}" and <pod>.
-	unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z_]+)(?::\?[^}]*)?\}"|<([a-z]+)>`)
-	// valueCheck matches the command with which a compound command first tests that its variables are set.
-	valueCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)
 	// namespaceOption matches a namespace that is to be filled in, and the program that it is for.
 	namespaceOption = textutil.LazyRegexp(`(kubectl|helm|--kube) (-n (?:"\$\{MY_NAMESPACE|<namespace>))`)
 	// plainName matches a name that is neither an option nor special to a shell.
@@ -125,7 +137,8 @@ var (
 // fillVariables replaces the unknown values of a command with the names of a pod. They come from an archive, which may
 // be hostile.
 func fillVariables(command string, pod evidence.Pod) string {
-	if !plainName().MatchString(pod.Namespace) || pod.Context != "" && !plainName().MatchString(pod.Context) {
+	isUnsafe := func(name string) bool { return name != "" && !plainName().MatchString(name) }
+	if isUnsafe(pod.Namespace) || isUnsafe(pod.Context) {
 		return command
 	}
 	if pod.Context != "" { // another cluster may have a namespace of the same name
@@ -135,22 +148,6 @@ func fillVariables(command string, pod evidence.Pod) string {
 		command = strings.ReplaceAll(command, "helm --context ", "helm --kube-context ")
 	}
 	values := map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment}
-	valueOf := func(variable string) (string, bool) {
-		name := unknownValue().FindStringSubmatch(variable)
-		value := values[strings.ToUpper(name[1]+name[2])]
-		return value, plainName().MatchString(value)
-	}
-	check := valueCheck().FindString(command)
-	command = unknownValue().ReplaceAllStringFunc(command[len(check):], func(variable string) string {
-		if value, ok := valueOf(variable); ok {
-			return value
-		}
-		return variable
-	})
-	for _, variable := range unknownValue().FindAllString(check, -1) {
-		if _, ok := valueOf(variable); ok {
-			check = strings.Replace(check, " "+variable, "", 1)
-		}
-	}
-	return strings.TrimPrefix(check, ": && ") + command
+	maps.DeleteFunc(values, func(_, value string) bool { return isUnsafe(value) })
+	return rules.SetVariables(command, values)
 }

@@ -6,7 +6,6 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
-	"zlog/parser"
 	"zlog/rules"
 )
 
@@ -18,12 +17,11 @@ type Collected struct {
 	Result   *diagnosis.Result
 	Rules    *rules.Set
 	Evidence *evidence.Report
-	Commands map[string][]parser.Command // those of terminal sessions, by source
 }
 
 // Fill completes the commands in the result with namespaces, pods and paths.
 func (in *Collected) Fill() {
-	in.fillFromCommands()
+	in.fillPastedPods()
 	in.fillPodNames()
 	in.fillPaths()
 }

@@ -1,0 +1,30 @@
+package diagnosis
+
+import "strings"
+
+// ThisNode is the node name used when the only log comes from standard input and does not identify its writer.
+const ThisNode = "this node"
+
+// OnlyUnnamed returns the name of the only node if that is Unnamed, or else "".
+func OnlyUnnamed(nodes []Node) string {
+	if len(nodes) == 1 && nodes[0].Unnamed {
+		return nodes[0].Name
+	}
+	return ""
+}
+
+// Mention returns what a sentence calls a node, so that a file such as ticket.txt is not presented as a host.
+func Mention(nodes []Node, name string) string {
+	if name != "" && name == OnlyUnnamed(nodes) {
+		return ThisNode
+	}
+	return name
+}
+
+// CapitalizeThisNode capitalizes a sentence that opens with ThisNode. A real name keeps its case.
+func CapitalizeThisNode(sentence string) string {
+	if !strings.HasPrefix(sentence, ThisNode) {
+		return sentence
+	}
+	return strings.ToUpper(sentence[:1]) + sentence[1:]
+}

@@ -1,0 +1,30 @@
+package rules
+
+import (
+	"cmp"
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// unknownValue matches the forms in which a command has a value that was not known: "${MY_POD:?the pod}" and <pod>.
+var unknownValue = textutil.LazyRegexp(`"\$\{MY_([A-Z_]+)(?::\?[^}]*)?\}"|<([a-z]+)>`)
+
+// SetVariables completes a command with values that became known after it was written. They are keyed by names such as
+// POD, and must need no quoting.
+func SetVariables(command string, values map[string]string) string {
+	valueOf := func(variable string) string {
+		name := unknownValue().FindStringSubmatch(variable)
+		return values[strings.ToUpper(name[1]+name[2])]
+	}
+	check := variableCheck().FindString(command)
+	command = unknownValue().ReplaceAllStringFunc(command[len(check):], func(variable string) string {
+		return cmp.Or(valueOf(variable), variable)
+	})
+	for _, variable := range unknownValue().FindAllString(check, -1) {
+		if valueOf(variable) != "" {
+			check = strings.Replace(check, " "+variable, "", 1)
+		}
+	}
+	return strings.TrimPrefix(check, ": && ") + command
+}
