@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from .common import INNER_WORD, LEAD_IN, RECOVERY
+from .common import FILE_STEM, INNER_WORD, LEAD_IN, RECOVERY
 from .failures import Failure, failures_of, unknown_crashes, version_of
 from .logs import Log, Program, programs
 from .pack import is_excused, is_finding, program_of
@@ -97,7 +97,7 @@ class Case:
 
     @property
     def file(self):
-        return self.program.node + (".txt" if self.is_pasted else ".log")
+        return FILE_STEM + (".txt" if self.is_pasted else ".log")
 
     @property
     def unit(self):

@@ -132,6 +132,8 @@ def plan(case):
     known = case.failure.value_names
     for step in shown:
         command = step.get("command", "")
+        if "validate router-" in command and case.program.name == "router" and "router" in blanks(command):
+            yield "placeholder", f"the startup line has the router's ID: {command}"
         for name in sorted(known & blanks(command)):
             yield "placeholder", f"the line has the {name}: {command}"
         if re.search("<unit>|MY_UNIT", command) and case.unit and case.program.name != "tunnel":

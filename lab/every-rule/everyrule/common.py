@@ -8,6 +8,7 @@ HOME = Path(__file__).resolve().parent.parent
 EPOCH = datetime(2026, 11, 23, 6)
 MINUTE, HOUR = 60, 3600
 LEAD_IN, FAILING, RECOVERY, INTERVAL = 40 * MINUTE, 40 * MINUTE, 3 * HOUR, 30
+FILE_STEM = "ticket77"  # of every input, so that an answer cannot take it for the name of a host
 INNER_WORD = "quarantined"
 INNER_ERROR = f"sync ledger for tenant 4821: shard 7 is {INNER_WORD}"
 NIL_POINTER = "invalid memory address or nil pointer dereference"

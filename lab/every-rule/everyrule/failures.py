@@ -17,6 +17,8 @@ VALUES = [
     ("url|ctrl|controller|issuer", "https://ctrl.corp.example:1280"),
     ("host(name)?|domain", "app.corp.example"),
     ("addr(ess)?|endpoint|remote", "10.7.1.44:8441"),
+    ("namespace", "site-seven"),
+    ("pod", "ziti-router-7"),
     ("ip", "10.7.1.44"),
     ("port", "8441"),
     ("file|path|dir(ectory)?", "/etc/ziti/site7"),
@@ -45,7 +47,8 @@ class Failure:
         record = str(self.record)
         labels = re.findall(r"([A-Za-z]+)\W{1,4}?(?=([\w/][^\s'\])]*))", record)
         named = {label.lower() for label, value in labels if value.rstrip(":,.") == value_of(label)}
-        return named | {name for name in ("service", "identity", "host", "port") if value_of(name) in record}
+        unlabeled = ("service", "identity", "host", "port", "namespace")
+        return named | {name for name in unlabeled if value_of(name) in record}
 
     def is_in(self, text):
         record = self.record

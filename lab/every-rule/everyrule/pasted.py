@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from .common import EPOCH, NIL_POINTER, as_list
-from .failures import Failure, fill
+from .failures import Failure, fill, value_of
 from .records import go_crash
 
 TIME = EPOCH.isoformat(timespec="milliseconds") + "Z"
@@ -15,7 +15,7 @@ class Source:
     """What printed the pasted lines."""
 
     name: str
-    node: str = "paste"  # the name of the file, which is that of no host
+    node: str = ""  # no line names a host
 
 
 def source_of(rule):
@@ -42,6 +42,8 @@ def pasted_line(entry, rule, source):
         if message.startswith("status="):
             message = "Main process exited, code=exited, " + message
         return f"{EPOCH:%b %d %T} edge7 systemd[1]: ziti-router.service: {message}"
+    if rule["id"].startswith("pod-") and not text.lower().startswith("reason:"):
+        return f"{value_of('namespace')}   2m   Warning   Failed   pod/{value_of('pod')}   {message}"  # get events -A
     if re.match(r"(?i)\W*(error|warn|fatal|panic)\w*\]?:", message):
         return message
     if source.name == "zrok":

@@ -3,7 +3,7 @@
 import re
 
 from .cases import Answer
-from .common import words
+from .common import FILE_STEM, words
 from .pasted import on_windows
 
 LINUX_COMMAND = re.compile(
@@ -48,16 +48,16 @@ def linux_commands(answer):
 
 def wrong_subjects(case, steps):
     """Yield what an answer says about another platform, a host that is a file, or a value that only a rule knows."""
-    text, node = case.failing.text, case.program.node
+    text = case.failing.text
     if case.program.name == "windows":
         yield from linux_commands(case.failing)
     elif case.rule.get("program") == "sdk-c" and isinstance(case.failure.record, tuple):  # it runs on every platform
         yield from linux_commands(Answer(case, "windows", on_windows(case.failure.record)))
     for step in steps:
         command, machine = step.get("command", ""), step.get("machine", "")
-        if FILE_AS_HOST.search(command) or machine == case.file or case.is_pasted and machine == node:
+        if FILE_AS_HOST.search(command) or FILE_STEM in machine:
             yield "file as host", f"{machine}: {command}"
-    if match := re.search(rf"\b(?:[Oo]n|ssh)\s+{re.escape(node if case.is_pasted else case.file)}\b", text):
+    if match := re.search(rf"\b(?:[Oo]n|ssh)\s+{FILE_STEM}|.*{FILE_STEM}(?!\.(?:log|txt)).*", text):
         yield "file as host", " ".join(match[0].split())
     internal = internal_names(
         [rules.get(d["id"]) for rules in case.pack.values() for d in case.failing.report["diagnoses"]]
