@@ -35,6 +35,8 @@ func TestOwnValues_PodAndNamespaceOfPastedOutput(t *testing.T) {
 		_, out, _ := runZlog(t, text)
 		checkAnswer(t, out, want)
 	}
+	_, out, _ := runZlog(t, "quuxco   2m   Warning   Failed   pod/quuxgate-0"+pull, "report", "-o", "json")
+	checkAnswer(t, out, "describe pod", "!quux")
 }
 
 // failingLog returns a record at 08:00, and then a failure every minute. wrap receives the minute and the record.
@@ -73,7 +75,7 @@ func TestOwnValues_FromTheStartupLine(t *testing.T) {
 		_, out, _ = runZlog(t, log, "report", "-o", "json")
 		checkAnswer(t, out, `"command"`, "!quuxco")
 		_, out, _ = runZlog(t, log, "report", "-o", "json", "--level", "strict")
-		checkAnswer(t, out, `"command"`, "!Xq7fTb2Lw")
+		checkAnswer(t, out, `"command"`, "!Xq7fTb2Lw", "!quuxco")
 	}
 }
 
@@ -93,13 +95,13 @@ func TestOwnValues_UnitInTheJournal(t *testing.T) {
 	const asJSON = `{"__REALTIME_TIMESTAMP":"%d000000","_HOSTNAME":"box","_SYSTEMD_UNIT":"%s.service","MESSAGE":%q}`
 	const asExport = "__REALTIME_TIMESTAMP=%d000000\n_HOSTNAME=box\n_SYSTEMD_UNIT=%s.service\nMESSAGE=%s\n"
 	for name, c := range map[string]struct{ log, want string }{
-		"started with the process": {started("08:00:00", "ziti-router@quuxco") + short, "ziti-router@quuxco"},
+		"started with the process": {started("08:00:00", "ziti-router@globex") + short, "ziti-router@globex"},
 		"started earlier":          {started("07:50:00", "ziti-backup") + short, "ziti-router"},
 		"one of two":               {started("08:00:00", "ziti-a") + started("08:00:00", "ziti-b") + short, "ziti-router"},
 		"that of another program":  {started("08:00:00", "ziti-controller") + short, "ziti-router"},
 		"beside the packaged one":  {started("07:59:50", "ziti-router") + started("08:00:00", "ziti-b") + short, "ziti-router"},
-		"JSON":                     {stored(asJSON, "quuxco-ziti"), "quuxco-ziti"},
-		"export":                   {stored(asExport, "quuxco-ziti"), "quuxco-ziti"},
+		"JSON":                     {stored(asJSON, "globex-ziti"), "globex-ziti"},
+		"export":                   {stored(asExport, "globex-ziti"), "globex-ziti"},
 		"one that runs anything":   {stored(asJSON, "cron"), "ziti-router"},
 		"an option":                {stored(asJSON, "-Hziti"), "ziti-router"},
 	} {
@@ -108,7 +110,7 @@ func TestOwnValues_UnitInTheJournal(t *testing.T) {
 			_, out, _ := runZlog(t, c.log)
 			checkAnswer(t, out, "systemctl restart "+c.want+" ")
 			_, out, _ = runZlog(t, c.log, "report", "-o", "json")
-			checkAnswer(t, out, "systemctl restart ", "!quuxco")
+			checkAnswer(t, out, "systemctl restart ", "!globex")
 		})
 	}
 }

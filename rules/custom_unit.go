@@ -19,6 +19,9 @@ func (i DetectedInstallation) WithUnit(unit string, kind diagnosis.Kind) Detecte
 	return i
 }
 
+// CustomUnit returns the unit that commands control in place of the packaged one, or "".
+func (i DetectedInstallation) CustomUnit() string { return i.unit.name }
+
 // systemdCall matches a call of systemctl or journalctl with its arguments.
 var systemdCall = textutil.LazyRegexp(`\b(?:systemctl|journalctl) [^;|&)]*`)
 

@@ -21,6 +21,9 @@ func (r *Result) Clone() *Result {
 		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
 		c.Uptime = s.Uptime
 	}
+	for i := range r.Nodes {
+		clone.Nodes[i].Unnamed = r.Nodes[i].Unnamed
+	}
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
 		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer

@@ -75,8 +75,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	return out
 }
 
-// FillCollectedValues completes the commands in the result with the names and paths in evidence files and in pasted
-// commands. Redaction knows only the names in the logs, so it must not be called for a result that will be shared.
+// FillCollectedValues completes the commands in the result with the names and paths in evidence files. Redaction
+// knows only the names in the logs, so it must not be called for a result that will be shared.
 func (o *Outcome) FillCollectedValues() {
 	collected := plan.Collected{Result: o.Result, Rules: o.Rules, Evidence: o.Evidence}
 	collected.Fill()

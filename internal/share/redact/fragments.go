@@ -35,13 +35,37 @@ func (r *Redactor) fragmentsOf(d *diagnosis.Diagnosis) map[string]bool {
 	return fragments
 }
 
+// DeclareWrapperValues tells r the units, pods and namespaces that the steps of res may name. They come from the
+// wrappers of lines, which evidence omits, so their unknown words count as fragments of every finding.
+func (r *Redactor) DeclareWrapperValues(res *diagnosis.Result) {
+	if r.mode < Standard {
+		return
+	}
+	r.wrapperWords = map[string]bool{}
+	declare := func(value string) {
+		for _, word := range fragmentPattern.get().FindAllString(value, -1) {
+			for range r.unknownWords(word) {
+				r.wrapperWords[word] = true
+			}
+		}
+	}
+	for i := range res.Nodes {
+		declare(res.Nodes[i].CustomUnit)
+	}
+	for i := range res.Sources {
+		for _, lines := range res.Sources[i].Pods {
+			declare(lines.Namespace + " " + lines.Pod)
+		}
+	}
+}
+
 // redactFragments replaces in s, which is otherwise redacted, the fragments of the finding that it belongs to.
 func (r *Redactor) redactFragments(s string) string {
-	if len(r.fragments) == 0 {
+	if len(r.fragments) == 0 && len(r.wrapperWords) == 0 {
 		return s
 	}
 	return fragmentPattern.get().ReplaceAllStringFunc(s, func(word string) string {
-		if !r.fragments[word] {
+		if !r.fragments[word] && !r.wrapperWords[word] {
 			return word
 		}
 		return r.replaceValue(Word, word)

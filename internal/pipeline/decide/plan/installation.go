@@ -49,7 +49,7 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 			file, _, _ := strings.Cut(path.Base(n.Sources[0]), ".")
 			a.installations[n.Name] = a.installations[n.Name].WithFileName(file)
 		}
-		n.Installation = a.installations[n.Name].ID()
+		n.Installation, n.CustomUnit = a.installations[n.Name].ID(), a.installations[n.Name].CustomUnit()
 	}
 	return a
 }

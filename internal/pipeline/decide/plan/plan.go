@@ -48,6 +48,7 @@ var edits = []struct {
 	{(*draft).adaptToInstallations, complete},
 	{(*draft).separateHostVariables, complete},
 	{(*draft).simplifyCommands, readable},
+	{(*draft).fillPastedPod, readable},
 	{(*draft).nameHosts, readable},
 
 	// Finish the plan. Only now do equal steps look the same.

@@ -47,31 +47,6 @@ func (in *Collected) fillPodNames() {
 	}
 }
 
-// fillPastedPods completes the commands of each finding with the namespace and pod that its first line is about.
-func (in *Collected) fillPastedPods() {
-	for _, d := range in.Result.Diagnoses {
-		if len(d.Evidence) == 0 {
-			continue
-		}
-		if pod, ok := in.pastedPod(&d.Evidence[0]); ok {
-			completeCommands(&d, func(command string) string { return fillVariables(command, pod) })
-		}
-	}
-}
-
-// pastedPod returns the pod that a line of kubectl's or Helm's output is about, and whether anything is known of it.
-func (in *Collected) pastedPod(cited *diagnosis.Evidence) (evidence.Pod, bool) {
-	for i := range in.Result.Sources {
-		source := &in.Result.Sources[i]
-		for _, p := range source.Pods {
-			if source.Name == cited.Source && p.First <= cited.Line && cited.Line <= p.Last {
-				return evidence.Pod{Namespace: p.Namespace, Name: p.Pod}, true
-			}
-		}
-	}
-	return evidence.Pod{}, false
-}
-
 // completeCommands applies complete to the commands of d, and to the checks of its causes, which quote commands.
 func completeCommands(d *diagnosis.Diagnosis, complete func(command string) string) {
 	for i := range d.Remediation {

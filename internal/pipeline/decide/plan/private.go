@@ -21,7 +21,6 @@ type Collected struct {
 
 // Fill completes the commands in the result with namespaces, pods and paths.
 func (in *Collected) Fill() {
-	in.fillPastedPods()
 	in.fillPodNames()
 	in.fillPaths()
 }
