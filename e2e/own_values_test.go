@@ -79,6 +79,22 @@ func TestOwnValues_FromTheStartupLine(t *testing.T) {
 	}
 }
 
+// A procedure for "the router's host" must not carry the ID of one of several routers.
+func TestOwnValues_RouterIDOnlyForOneRouter(t *testing.T) {
+	t.Parallel()
+	const certificateExpired = `"msg":"error while running certchecker","error":"client certificate has expired"`
+	dir := t.TempDir()
+	for _, c := range []struct{ id, want string }{{"Xq7fTb2Lw", "Xq7fTb2Lw"}, {"Hn4kPz8Rc", `"${MY_ROUTERID:?}"`}} {
+		log := failingLog(strings.Replace(routerStartup, "Xq7fTb2Lw", c.id, 1), inRouter+certificateExpired, unwrapped)
+		log = strings.ReplaceAll(log, ".000Z", ".00"+c.id[2:3]+"Z") // equal lines would be copies of one log
+		if err := os.WriteFile(filepath.Join(dir, c.id+".log"), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, out, _ := runZlog(t, "", "--verbose", dir)
+		checkAnswer(t, out, "can no longer authenticate", "re-enroll edge-router "+c.want)
+	}
+}
+
 func TestOwnValues_UnitInTheJournal(t *testing.T) {
 	t.Parallel()
 	short := failingLog(routerStartup, invalidProxy, func(minute int, record string) string {

@@ -18,18 +18,25 @@ func loggedValues(sig *rules.Signature, line *event.Match) rules.ValueFunc {
 	return rules.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text)))
 }
 
-// ownValue returns what the log of the only node of c states about that node, or "". name is "configuration", for the
-// file with which its process last started, or a property of history.History.
+// ownValue returns the "routerId", "datadir" or "configuration" that a node's log states about that node. It returns ""
+// unless c has only one node, since a step might otherwise be run on another.
 func ownValue(c *finding.Linked, name string) string {
 	h := c.Scope.History
 	if len(c.Nodes) != 1 || h.Node(c.Nodes[0]) == nil {
 		return ""
 	}
-	if name != "configuration" {
-		return h.Property(c.Nodes[0], name)
-	}
-	if run := h.Node(c.Nodes[0]).LastLifetime(); run != nil && run.StartLine() != nil {
-		return c.Scope.Rules.ConfigurationIn(run.StartLine().Text)
+	switch n := h.Node(c.Nodes[0]); name {
+	case "datadir":
+		return h.Property(n.Name, name)
+	case "routerId":
+		// A repair may re-enroll that router. The lines of a controller that embeds one can be about any router.
+		if n.StatesRouterID && !n.HasController {
+			return n.RouterID
+		}
+	case "configuration":
+		if run := n.LastLifetime(); run != nil && run.StartLine() != nil {
+			return c.Scope.Rules.ConfigurationIn(run.StartLine().Text)
+		}
 	}
 	return ""
 }
