@@ -88,7 +88,7 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 				apiFails(180, 240, timeout), routerFails(180, 240, "er1", "-110/connection timed out"),
 				routerFails(180, 240, "er2", "-110/connection timed out"),
 			}},
-			[]string{"The tunneler lost the network connection, from 11:00"},
+			[]string{"Tunneler a lost the network connection, from 11:00"},
 		},
 		"a local resolver explains the backend": {
 			map[string][]phase{"a": {apiFails(180, 240, noName), backendFails(185, 240, "wiki", "unknown node or service")}, "b": nil, "c": nil},

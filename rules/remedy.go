@@ -214,7 +214,7 @@ func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep 
 func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
 	inProse := func(name string) string {
 		isCapture := strings.Contains(name, ".") // the file may be named after {dial.service}
-		if v := value(name); v == "" || v != l.Unnamed || isCapture {
+		if v := value(name); v == "" || v != l.Nameless || isCapture {
 			return v
 		}
 		return diagnosis.ThisNode

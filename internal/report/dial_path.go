@@ -16,6 +16,9 @@ var hopSymbols = map[diagnosis.StepState]span{
 func HopLabels(hops []diagnosis.Hop) []string {
 	labels := make([]string, len(hops))
 	for i, h := range hops {
+		if h.Nameless {
+			h.Node = ""
+		}
 		name := strings.TrimSpace(h.Role + " " + h.Node)
 		if strings.HasPrefix(h.Node, h.Role) || h.Role == "controller" && strings.HasPrefix(h.Node, "ctrl") {
 			name = h.Node // it already shows the role

@@ -22,12 +22,15 @@ func (r *Result) Clone() *Result {
 		c.Uptime = s.Uptime
 	}
 	for i := range r.Nodes {
-		clone.Nodes[i].Unnamed = r.Nodes[i].Unnamed
+		clone.Nodes[i].Nameless = r.Nodes[i].Nameless
 	}
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
 		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer
 		c.SummaryAt = d.SummaryAt
+		if d.Dial != nil {
+			copy(c.Dial.Path, d.Dial.Path)
+		}
 		for k, e := range d.Evidence {
 			c.Evidence[k].Message, c.Evidence[k].Total = e.Message, e.Total
 		}

@@ -146,6 +146,8 @@ type Hop struct {
 	Role  string    `json:"role"` // client, router, controller, link, host or server
 	Node  string    `json:"node"` // its name, or the address of a server; "" if unknown
 	State StepState `json:"state"`
+
+	Nameless bool `json:"-"` // Node is only the name of a file; see Node.Nameless
 }
 
 // DialIncident describes the failing dials behind a finding.

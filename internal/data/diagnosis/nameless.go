@@ -5,9 +5,9 @@ import "strings"
 // ThisNode is the node name used when the only log comes from standard input and does not identify its writer.
 const ThisNode = "this node"
 
-// OnlyUnnamed returns the name of the only node if that is Unnamed, or else "".
-func OnlyUnnamed(nodes []Node) string {
-	if len(nodes) == 1 && nodes[0].Unnamed {
+// OnlyNameless returns the name of the only node if that is Nameless, or else "".
+func OnlyNameless(nodes []Node) string {
+	if len(nodes) == 1 && nodes[0].Nameless {
 		return nodes[0].Name
 	}
 	return ""
@@ -15,7 +15,7 @@ func OnlyUnnamed(nodes []Node) string {
 
 // Mention returns what a sentence calls a node, so that a file such as ticket.txt is not presented as a host.
 func Mention(nodes []Node, name string) string {
-	if name != "" && name == OnlyUnnamed(nodes) {
+	if name != "" && name == OnlyNameless(nodes) {
 		return ThisNode
 	}
 	return name

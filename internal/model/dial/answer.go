@@ -250,6 +250,8 @@ func (n *Network) path(d *Dial) []diagnosis.Hop {
 	nodes := n.nodesByStep(d)
 	for _, step := range Steps {
 		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.stateAtStep(step)}
+		hop.Nameless = slices.ContainsFunc(n.orderedLogs,
+			func(l *processLog) bool { return l.node.Nameless && l.node.Name == hop.Node })
 		if hop.State == diagnosis.StepFailed {
 			if hop.Role == "client" {
 				hops = hops[:0]

@@ -42,6 +42,7 @@ func BuildWith(c *intake.Collector, in Input) *History {
 	var hist *History
 	if groups, names := grouping.ByCluster(b.logs.Streams); len(groups) == 1 {
 		hist = b.buildCluster(b.findNodes(groups[0], unnamed), b.logs.Sources)
+		nodes.MarkNameless(hist.Nodes) // only now are the inferred IDs known
 	} else {
 		hist = b.combine(b.buildParts(groups, names), unnamed)
 	}

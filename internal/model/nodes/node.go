@@ -41,6 +41,7 @@ type Node struct {
 	Last      time.Time
 	Lifetimes []*process.Lifetime
 
+	Nameless       bool // see diagnosis.Node
 	StatesRouterID bool // RouterID is in its own log, and not inferred from other logs
 	HasController  bool // if set, router startups and shutdowns are those of an embedded router
 	Matches        []*event.Match

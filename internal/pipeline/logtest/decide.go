@@ -26,6 +26,9 @@ func NewScope(set *rules.Set, log string) *finding.Scope {
 		}
 		ends[m.Node], ends[""] = m.At, m.At
 	}
+	if len(in.Nodes) == 1 {
+		in.Nodes[0].Nameless = in.Nodes[0].ID == ""
+	}
 	in.End = func(node string) time.Time { return ends[node] }
 	return finding.NewScope(set, in)
 }

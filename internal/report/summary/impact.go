@@ -57,7 +57,7 @@ func limitedImpact(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
 // unseenImpact says on whom the input cannot show an effect, or returns "".
 func unseenImpact(r *diagnosis.Result) string {
 	switch {
-	case len(r.Nodes) == 0 || diagnosis.OnlyUnnamed(r.Nodes) != "":
+	case len(r.Nodes) == 0 || diagnosis.OnlyNameless(r.Nodes) != "":
 		return ""
 	case len(r.Nodes) == 1:
 		return "The failures were logged by " + r.Nodes[0].Name + ", the only node with a log. The effect on others " +

@@ -22,7 +22,7 @@ func identifyComponent(set *rules.Set, nodes []diagnosis.Node, node, program, te
 	var kind diagnosis.Kind
 	if i := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == node }); i >= 0 {
 		kind = nodes[i].Kind
-		if nodes[i].ID != "" || len(nodes) > 1 {
+		if !nodes[i].Nameless {
 			who.node = node
 		}
 	}
@@ -46,9 +46,9 @@ func (c component) sentenceSubject() string {
 	return "The " + cmp.Or(c.noun, "process")
 }
 
-// nodeSubject names a node at the start of a sentence: "er1" or, if it is unnamed, "The router".
+// nodeSubject names a node at the start of a sentence: "er1" or, if it is nameless, "The router".
 func nodeSubject(s *finding.Scope, name string) string {
-	if !s.Node(name).Unnamed {
+	if !s.Node(name).Nameless {
 		return name
 	}
 	return identifyComponent(s.Rules, s.Nodes, name, "", "").sentenceSubject()

@@ -8,7 +8,6 @@ import (
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -142,7 +141,7 @@ func faultLists(c *finding.Linked) rules.ListFunc {
 // isPlaceUnnamed reports whether the fault of c is on the node of the only log, whose name is that of a file.
 func isPlaceUnnamed(c *finding.Linked) bool {
 	reason := c.Incident.Fault.Reason
-	return len(c.Scope.Nodes) == 1 && (reason == nil || reason.Owner == "self")
+	return diagnosis.OnlyNameless(c.Scope.Nodes) != "" && (reason == nil || reason.Owner == "self")
 }
 
 // failingAt returns some dials with their path ending at the first of the nodes that are at fault. A host that has run
@@ -215,18 +214,10 @@ func faultValues(c *finding.Linked) map[string]string {
 	}
 	for _, e := range fault.Place.Sorted() {
 		values["host"] = cmp.Or(values["host"], e.Host)
-		values["unit"] = cmp.Or(values["unit"], c.Scope.Rules.UnitOf(diagnosis.Kind(e.Kind), programOn(c, e)))
+		values["unit"] = cmp.Or(values["unit"], c.Scope.UnitOf(e.Name, diagnosis.Kind(e.Kind), ""))
 	}
 	values[".unit"] = values["unit"]
 	return values
-}
-
-// programOn returns the program that a tunneler runs, if it logged the last line of c, or else "".
-func programOn(c *finding.Linked, node *inventory.Entity) string {
-	if last := c.LastLine(); node.Kind == inventory.Tunneler && last.Node == node.Name {
-		return finding.Parse(last.Text).Program
-	}
-	return ""
 }
 
 // failingAddress returns the address that most of some failing connections have. It may have changed as they began.

@@ -112,7 +112,7 @@ func evidenceContext(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosi
 	}
 	return rules.LineContext{
 		Text: text.String(), Inferred: inferredValues(c), Installation: commonInstallation(nodes, c.Nodes...),
-		Shows: sharedCauses(c), Unnamed: diagnosis.OnlyUnnamed(nodes),
+		Shows: sharedCauses(c), Nameless: diagnosis.OnlyNameless(nodes),
 	}
 }
 

@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"cmp"
 	"slices"
 
 	"zlog/internal/data/diagnosis"
@@ -73,15 +72,4 @@ func (c *Linked) IsConsequenceOf(cause *Linked, maxDepth int) bool {
 		origin = origin.Origin
 	}
 	return origin == cause
-}
-
-// Unit returns the packaged systemd unit of the process that logged the last line of a signature, or "". There are two
-// tunnelers, and a signature may fit both, so the log tells them apart.
-func (c *Linked) Unit() string {
-	last, program := c.LastLine(), c.Signature.Program
-	kind := c.Scope.Node(last.Node).Kind
-	if n := c.Scope.History.Node(last.Node); n != nil && kind == diagnosis.Tunneler {
-		program = cmp.Or(n.Program(), program)
-	}
-	return c.Scope.Rules.UnitOf(kind, program)
 }

@@ -137,3 +137,12 @@ func (s *Scope) HidesSuccesses(node string) bool { return s.Quiet[node] }
 func (s *Scope) RulesOutBug(sig *rules.Signature, m *event.Match) bool {
 	return sig.Bug != nil && s.Rules.RulesOut(sig.Bug, s.Node(m.Node).Version, m.Text)
 }
+
+// UnitOf returns the packaged systemd unit of a node, which need not have a log, or "". program is that of a signature
+// that it logged, if any. There are two tunnelers, and a signature may fit both, so the log tells them apart.
+func (s *Scope) UnitOf(node string, kind diagnosis.Kind, program string) string {
+	if n := s.History.Node(node); n != nil && kind == diagnosis.Tunneler {
+		program = cmp.Or(n.Program(), program)
+	}
+	return s.Rules.UnitOf(kind, program)
+}

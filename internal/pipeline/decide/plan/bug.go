@@ -46,8 +46,8 @@ func (d *draft) startAfterBug() {
 		return
 	}
 	unit := ""
-	if c.Scope.Node(c.LastLine().Node).Kind != diagnosis.Client { // an app only embeds the program
-		unit = c.Unit()
+	if n := c.Scope.Node(c.LastLine().Node); n.Kind != diagnosis.Client { // an app only embeds the program
+		unit = c.Scope.UnitOf(n.Name, n.Kind, c.Signature.Program)
 	}
 	d.prepend(d.recipeSteps(startRecipe, map[string]string{"unit": unit})...)
 }

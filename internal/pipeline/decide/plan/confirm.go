@@ -40,7 +40,7 @@ func (d *draft) confirmation() []diagnosis.Step {
 		"nodes": listNames(d.Nodes), "services": listNames(id.Services),
 		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(),
 	}
-	if diagnosis.OnlyUnnamed(d.nodes) != "" {
+	if diagnosis.OnlyNameless(d.nodes) != "" {
 		values["nodes"] = "the " + cmp.Or(d.set.ComponentNoun(d.nodes[0].Kind, "", ""), "process")
 		values["no-host"] = "yes"
 	} else if len(d.Nodes) == 0 {

@@ -54,10 +54,8 @@ func (d *draft) meansOwnNodes(place string, hasOtherPlaces bool) bool {
 // withoutFileName keeps the name of a log file from being presented as that of a host.
 func (d *draft) withoutFileName(on diagnosis.RunOn) diagnosis.RunOn {
 	i := slices.IndexFunc(d.nodes, func(n diagnosis.Node) bool { return n.Name == on.Place })
-	hasNoID := i >= 0 && d.nodes[i].ID == ""
-	isUnnamed := hasNoID || d.set.MeansAffectedNode(on.Place)
 	switch {
-	case isUnnamed && len(d.nodes) < 2:
+	case i >= 0 && d.nodes[i].Nameless, len(d.nodes) < 2 && d.set.MeansAffectedNode(on.Place):
 		return diagnosis.RunOn{Manner: on.Manner}
 	case i >= 0 && d.set.IsGenericName(on.Place):
 		return diagnosis.RunOn{Place: "the " + on.Place, Manner: on.Manner}
