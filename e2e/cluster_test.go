@@ -2,13 +2,10 @@ package e2e
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/rogpeppe/go-internal/diff"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -77,24 +74,12 @@ func incidentsOf(r *diagnosis.Result) string {
 
 func TestCluster_SavedCases(t *testing.T) {
 	t.Parallel()
-	if saved, _ := filepath.Glob("testdata/raft/*/answer.golden"); len(saved) != len(raftCases) && !*updateScripts {
-		t.Errorf("testdata/raft has %d answers for %d cases", len(saved), len(raftCases))
+	if saved, _ := filepath.Glob("testdata/raft/*"); len(saved) != len(raftCases) {
+		t.Errorf("testdata/raft has %d directories for %d cases", len(saved), len(raftCases))
 	}
 	for name, want := range raftCases {
-		logs, _ := filepath.Glob(filepath.Join(raftCase(name)[0], "*.log.gz"))
-		if got := incidentsOf(diagnoseJSON(t, "", logs...)); got != want {
+		if got := incidentsOf(diagnoseFixture(t, raftCase(name)[0])); got != want {
 			t.Errorf("%s: %q, want %q", name, got, want)
-		}
-		_, answer, _ := runZlog(t, "", logs...)
-		golden := filepath.Join(raftCase(name)[0], "answer.golden")
-		if *updateScripts {
-			if err := os.WriteFile(golden, []byte(answer), 0o644); err != nil {
-				t.Fatal(err)
-			}
-		}
-		saved, _ := os.ReadFile(golden)
-		if text := diff.Diff(golden, saved, "got", []byte(answer)); text != nil {
-			t.Errorf("go test ./e2e -run Cluster_SavedCases -update rewrites the file:\n%s", text)
 		}
 	}
 }

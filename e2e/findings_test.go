@@ -2,12 +2,9 @@ package e2e
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"github.com/rogpeppe/go-internal/diff"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -35,17 +32,5 @@ func TestFindings_Golden(t *testing.T) {
 	for _, dir := range fixtureDirs(t) {
 		fmt.Fprintf(&got, "%s: %s", filepath.ToSlash(dir), describeDecision(diagnoseFixture(t, dir)))
 	}
-	const golden = "e2e/testdata/findings.golden"
-	if *updateScripts {
-		if err := os.WriteFile(golden, []byte(got.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(golden)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if text := diff.Diff(golden, want, "got", []byte(got.String())); text != nil {
-		t.Errorf("go test ./e2e -run Findings_Golden -update rewrites the file:\n%s", text)
-	}
+	checkGolden(t, "e2e/testdata/findings.golden", got.String())
 }
