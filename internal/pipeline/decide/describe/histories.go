@@ -16,7 +16,7 @@ import (
 // who must be reset, which side has more data, and which has no leader. It returns "" once the finding is resolved.
 func describeSides(c *finding.Linked, keep string) string {
 	h := c.Scope.History
-	if h == nil || keep == "" || c.Status == diagnosis.Resolved {
+	if keep == "" || c.Status == diagnosis.Resolved {
 		return ""
 	}
 	keep = h.Controller(keep).Name

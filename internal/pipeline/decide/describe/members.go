@@ -23,7 +23,7 @@ func addMembers(d *diagnosis.Diagnosis, c *finding.Linked) {
 		return
 	}
 	h := c.Scope.History
-	if h == nil || !c.IsProblem() || c.Rule.EffectiveLayer().Depth() > rules.ProcessLayer.Depth() || c.From.IsZero() {
+	if !c.IsProblem() || c.Rule.EffectiveLayer().Depth() > rules.ProcessLayer.Depth() || c.From.IsZero() {
 		return
 	}
 	s := h.Now()

@@ -81,9 +81,6 @@ func (d *draft) operation() string {
 // hostsThatLog returns the nodes that have logged an incoming dial of the services, or nil if a service has none.
 func (d *draft) hostsThatLog(services []string) (hosts []string) {
 	h := d.Finding.Scope.History
-	if h == nil || h.Dials == nil {
-		return nil
-	}
 	for _, service := range services[:min(len(services), maxNamed)] {
 		known := len(hosts)
 		for _, n := range h.Nodes {

@@ -12,9 +12,6 @@ import (
 // fitMembers fits the steps that stop, remove or reset a member to the state of the cluster.
 func (d *draft) fitMembers() {
 	c, h := d.Finding, d.Finding.Scope.History
-	if h == nil {
-		return
-	}
 	d.wasReset[c] = dropCompletedSteps(&d.Diagnosis, h, d.wasReset[c.Origin]) // causes precede their consequences
 	dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
 	warnOfQuorumRisk(&d.Diagnosis, h)

@@ -15,9 +15,6 @@ import (
 // {joiner.datadir}.
 func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc {
 	h := c.Scope.History
-	if h == nil {
-		return value
-	}
 	return func(name string) string {
 		if v := cmp.Or(value(name), eachOf(listedMembers(c, name, value))); v != "" {
 			return v
@@ -45,9 +42,6 @@ func splitProperty(name string, value rules.ValueFunc) (controller, property str
 // listedMembers returns the controllers that a placeholder lists, if the cluster's history supplies it.
 func listedMembers(c *finding.Linked, name string, value rules.ValueFunc) []string {
 	h := c.Scope.History
-	if h == nil {
-		return nil
-	}
 	if name == "stopped-voters" {
 		return h.StoppedVoters(c.Nodes)
 	}
@@ -147,7 +141,7 @@ func possibleVersions(c *finding.Linked) []rules.VersionRange {
 // That directory would have revealed the image or the chart.
 func assumedInstallation(c *finding.Linked, nodes []diagnosis.Node) (in rules.DetectedInstallation) {
 	h := c.Scope.History
-	if c.Rule.DefaultInstallation == "" || h == nil {
+	if c.Rule.DefaultInstallation == "" {
 		return in
 	}
 	namesDataDir := func(name string) bool { return h.Property(name, "datadir") != "" }
