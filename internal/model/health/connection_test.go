@@ -135,3 +135,31 @@ func TestAddWitnesses_Sources(t *testing.T) {
 		{"a connection that is up needs no witness", outages("1 link up b", "5 link down a"), ""},
 	})
 }
+
+func TestSpans_Flapping(t *testing.T) {
+	flaps := func(losses string) int {
+		var all Spans
+		for _, at := range timesAt(losses) {
+			all = append(all, &Span{Event: connection.Event{Time: at}})
+		}
+		return len(all.Flapping())
+	}
+	check(t, []row{
+		{"four losses in an hour", flaps("0-60/20"), 4},
+		{"three", flaps("0-40/20"), 0},
+		{"four in more than an hour", flaps("0-63/21"), 0},
+		{"back to a pause of over 30 minutes", flaps("0 70 100-160/20"), 5},
+	})
+}
+
+func TestSpan_FailedUntil(t *testing.T) {
+	until := func(reconnect float64, dialFailed bool) string {
+		at, recovered := (&Span{Attempts: linesAt(0, 5), Until: minute(reconnect), Recovery: &Span{}}).FailedUntil(dialFailed)
+		return show(since(at), recovered)
+	}
+	check(t, []row{
+		{"a prompt reconnect", until(20, false), "20 true"},
+		{"a late one after a stall", until(21, false), "5 false"},
+		{"a late one after a failed dial", until(21, true), "21 true"},
+	})
+}

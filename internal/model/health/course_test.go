@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 )
 
 func atMinute(m int) diagnosis.Time {
@@ -74,5 +75,59 @@ func TestCourse_LastSeenIn(t *testing.T) {
 		{"earlier lines change nothing", lasts(false, 12, 65), list(20, 70)},
 		{"unless they may", lasts(true, 12, 65), list(12, 65)},
 		{"an occurrence without lines", lasts(true, 65), list(20, 65)},
+	})
+}
+
+func courseOf(all ...diagnosis.Occurrence) *Course {
+	var c Course
+	c.SetOccurrences(all)
+	return &c
+}
+
+func TestCounted(t *testing.T) {
+	status := func(isProblem bool, end float64) diagnosis.Status {
+		return Counted(event.Run{From: minute(0), Last: minute(10), Count: 11}, isProblem, minute(end)).Status
+	}
+	check(t, []row{
+		{"until three lines are overdue", status(true, 12), "ongoing"},
+		{"until ten are", status(true, 18), "unknown"},
+		{"after that", status(true, 21), "over"},
+		{"no new problem", status(false, 10), "unknown"},
+	})
+}
+
+func TestCourse_IsBrief(t *testing.T) {
+	judge := func(end float64, all ...diagnosis.Occurrence) string {
+		return show(courseOf(all...).IsBrief(DefaultLimit, minute(end)))
+	}
+	const brief, tooSoon, problem = "true false", "false true", "false false"
+	four := list(resolvedAt(0, 3), resolvedAt(100, 103), resolvedAt(200, 203), resolvedAt(300, 303))
+	check(t, []row{
+		{"it recovered in time", judge(20, resolvedAt(0, 5)), brief},
+		{"too late", judge(60, resolvedAt(0, 6)), problem},
+		{"just before the logs end", judge(19, resolvedAt(0, 5)), tooSoon},
+		{"it may still recover", judge(5, ongoingSince(0)), tooSoon},
+		{"it has not", judge(6, ongoingSince(0)), problem},
+		{"four in a day", judge(2000, append(four, resolvedAt(1500, 1503))...), brief},
+		{"five", judge(2000, append(four, resolvedAt(400, 403))...), problem},
+	})
+}
+
+func TestCourse_Revisions(t *testing.T) {
+	reopened := func(c *Course, effect float64) string { return show(c.Reopen(minute(effect)), c.Status) }
+	doubted := func(c *Course) any { c.Doubt(); return showCourse(*c) }
+	isStale := func(status diagnosis.Status, end float64) bool {
+		c := Course{Status: status}
+		c.Age(linesAt(0), func(string) time.Time { return minute(end) })
+		return c.Stale
+	}
+	check(t, []row{
+		{"an ongoing effect just after its end", reopened(courseOf(resolvedAt(0, 5)), 8), "true ongoing"},
+		{"a later one", reopened(courseOf(resolvedAt(0, 5)), 9), "false over"},
+		{"short input leaves an open occurrence unknown", doubted(courseOf(resolvedAt(0, 5), ongoingSince(60))), "unknown 60 [over 0-5 unknown 60-] false"},
+		{"but not a recovery", doubted(courseOf(resolvedAt(0, 5))), "over 0 [over 0-5] false"},
+		{"stale after a day without news", isStale(diagnosis.UnknownStatus, 1440), true},
+		{"not sooner", isStale(diagnosis.UnknownStatus, 1439), false},
+		{"not while it is ongoing", isStale(diagnosis.Ongoing, 1440), false},
 	})
 }

@@ -131,3 +131,21 @@ func loopOf(crashes []time.Time) process.SlowLoop {
 	}
 	return process.FindSlowLoop(all, crashes[0], crashes[len(crashes)-1])
 }
+
+func TestIncident_AfterItsLeadEnded(t *testing.T) {
+	// The lead recovers at minute 10, and another failure is last seen at 11.
+	outcome := func(in Incident, end float64, other Symptom) string {
+		other.Occurrence, in.Lead = ongoingSince(9), Symptom{Occurrence: resolvedAt(0, 10)}
+		in.Symptoms, in.Last, in.ObservedUntil = list(in.Lead, other), minute(11), minute(end)
+		o := in.Outcome()
+		return show(o.Status, since(o.Until.Time), since(o.LeadEnded))
+	}
+	dials, retries := Symptom{OnDemand: true}, Symptom{}
+	check(t, []row{
+		{"the logs end with failed dials", outcome(Incident{FailedDial: minute(11)}, 11, dials), "unknown 10"},
+		{"or with failed retries", outcome(Incident{FailedDial: minute(11)}, 11, retries), "ongoing"},
+		{"those stop within three minutes", outcome(Incident{}, 30, retries), "over 11"},
+		{"dials got further in the next phase", outcome(Incident{GaveWay: true, CauseEnded: minute(12)}, 30, dials), "over 12"},
+		{"the next phase may hide it", outcome(Incident{GaveWay: true}, 30, dials), "unknown"},
+	})
+}

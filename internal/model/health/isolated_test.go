@@ -57,3 +57,34 @@ func TestSeries_Isolated(t *testing.T) {
 		}
 	}
 }
+
+func TestSeries_Requests(t *testing.T) {
+	// The error changes at minute 200.
+	series := func(source Source, at string, end float64) *Series {
+		sample := func(o Outage) []Failure { return list(Failure{Error: show(o.From.Before(minute(200)))}) }
+		return &Series{Source: source, Attempts: timesAt(at), End: minute(end), Sample: sample}
+	}
+	persists := func(at string, end float64) bool {
+		s := series(Requests, at, end)
+		return s.Persists(Merge(FailuresAt(s.Attempts)), s.End)
+	}
+	starts := func(at string) int { return len(series(Requests, at, 500).Starts()) }
+	check(t, []row{
+		{"three dials are stray", len(series(Requests, "1-3", 9).Stray()), 1},
+		{"four are not", len(series(Requests, "1-4", 9).Stray()), 0},
+		{"six logins are", len(series(Logins, "1-6", 9).Stray()), 1},
+		{"seven are not", len(series(Logins, "1-7", 9).Stray()), 0},
+		{"a retry is overdue", series(OwnRetries, "0", 3).IsUnrepeated(), true},
+		{"it may still come", series(OwnRetries, "0", 2).IsUnrepeated(), false},
+		{"it came", series(OwnRetries, "0 1", 9).IsUnrepeated(), false},
+		{"five minutes of failures persist", persists("0-5/.5", 60), true},
+		{"four do not", persists("0-4", 5), false},
+		{"nor do those over an hour ago", persists("0-6", 70), false},
+		{"nor two distant bursts", persists("0 1 30 31", 32), false},
+		{"two bursts at the end may", persists("0 1 7 8", 9), true},
+		{"the same error after a lull is one outage", starts("0-9 120"), 1},
+		{"after two hours it is another", starts("0-9 140"), 2},
+		{"so is a burst with another error", starts("150-159 210"), 2},
+		{"lasting failures may change their error", starts("150-159 210-219"), 1},
+	})
+}

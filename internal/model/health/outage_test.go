@@ -129,3 +129,30 @@ func TestTrack_SuccessElsewhere(t *testing.T) {
 		{"a pattern need not be quiet for an hour", outages(40, diagnosis.Frequent), list("false 11", "true 30")},
 	})
 }
+
+func TestOutage_ProofOfRecovery(t *testing.T) {
+	long, burst := between(0, 10), between(9, 10)
+	check(t, []row{
+		{"a later success", since(long.NextSuccess(minutes(2, 12))), 12},
+		{"the fault is intermittent", since(long.NextSuccess(minutes(8, 12))), ""},
+		{"a burst is too short to tell", since(burst.NextSuccess(minutes(9.75, 12))), 12},
+		{"another node's view of the last dial", since(long.NextSuccess(minutes(10))), ""},
+		{"a repair at that moment", since(long.NextRepair(minutes(10))), 10},
+		{"a restart is a recovery", list(Success.IsRecovery(), PeerSuccess.IsRecovery(), Restart.IsRecovery()), "[true true true]"},
+		{"silence is none", Silence.IsRecovery(), false},
+	})
+}
+
+func TestTurns(t *testing.T) {
+	turns := func(periodic bool, end float64) (all []any) {
+		for o := range Turns(linesAt(0, 40, 100), ongoingSince(0), periodic, minute(end)) {
+			all = append(all, showOccurrence(o))
+		}
+		return all
+	}
+	check(t, []row{
+		{"the last ends as the whole does", turns(false, 150), "[over 0-40 ongoing 100-]"},
+		{"on a schedule, it ends with the next pause", turns(true, 150), "[over 0-40 over 100-100]"},
+		{"the logs end before that", turns(true, 130), "[over 0-40 ongoing 100-]"},
+	})
+}

@@ -8,26 +8,20 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 )
 
+// These cases show what package health is told about a rule and a log, and what the finding takes from its answer.
 func TestRun_Episodes(t *testing.T) {
 	outage := failedDials("10 16 1", "host~nobody-hosts")
 	check(t, []row{
 		{"within the limit", judged("refused 0 5 1; ok 60"), ""},
 		{"beyond it", judged("refused 0 6 1; ok 60"), "refused over 0-6"},
-		{"a neighbor joins the outage", judged("refused 0 6 1; refused 20; ok 200"), "refused over 0-20"},
-		{"not after a success", judged("refused 0 6 1; up 7; refused 20; ok 200"), "refused over 0-7"},
 		{"open at the end", judged("refused 0; ok 4"), "refused ongoing 0-"},
 		{"stray if a full log shows no retry", first("ok 0; refused 100; ok 104").Stray, true},
 		{"not while one may follow", first("ok 0; refused 100; ok 101").Stray, false},
 		{"not after one", first("ok 0; refused 99.5 100 .5; ok 101").Stray, false},
 		{"not in a short log", first("refused 0; ok 4").Stray, false},
 		{"not a loss, which is never retried", first("up 0; lost 100; ok 104").Stray, false},
-		{"silent for its limit", judged("refused 0; ok 5"), ""},
-		{"open, but it recovered twice before", judged("refused 0 120 60"), ""},
-		{"open, and it recovered once before", judged("refused 0 60 60"), "refused ongoing 60-"},
 		{"on-demand failures get an hour of patience", judged("no-host 0 10 1; ok 70"), "no-host ongoing 0-"},
 		{"and no more", judged("no-host 0 10 1; ok 71"), "no-host over 0-10"},
-		{"on-demand failures within an hour are one outage", first("no-host 0 6 1; no-host 55; ok 500").Count, 8},
-		{"other failures are not", first("refused 0 10 1; refused 55; ok 500").Count, 11},
 		{"logged once, and awaiting a success", judged("up 0; lost 1; ok 500"), "lost ongoing 1-"},
 		{"in a log that has none", judged("lost 1; ok 500"), "lost unknown 1-"},
 		{"in a log that hides them", judged("lost 1; ok 500", warningsOnly), ""},
@@ -45,9 +39,6 @@ func TestRun_Episodes(t *testing.T) {
 		{"one failure only coincides", standing("no-host 11; ok 500", outage), ""},
 		{"a backend has no share", standing("no-backend 11 14 1; ok 500", outage), ""},
 		{"a connection down throughout", standing("refused 10.5 15.5 1; ok 500", outage), "refused"},
-		{"dials outlast it", standing("refused 10.5 15.5 1; ok 500", failedDials("10 19 1", "host~nobody-hosts")), "refused"},
-		{"a connection lost late", standing("refused 12 16 1; ok 500", outage), ""},
-		{"a connection restored early", standing("refused 10 14 1; ok 500", outage), ""},
 		{"provisional within the limit", since(first("refused 0 2 1").ProvisionalAt), "2"},
 		{"confirmed by another subject", since(first("refused 0 9 1 peer=a; refused 9 peer=b").ProvisionalAt), ""},
 		{"provisional below the noise rate", since(first("noisy 0 8 1").ProvisionalAt), "8"},
@@ -115,6 +106,7 @@ func TestRun_Interruptions(t *testing.T) {
 	})
 }
 
+// Package health tests the thresholds of the patterns. These cases show that each reaches the finding.
 func TestRun_Patterns(t *testing.T) {
 	tenDays := func(log string, options ...option) any { return judged("ok 0; ok 14400;"+log, options...) }
 	subjects := func(id string, n int, every float64) (log string) {
@@ -125,40 +117,16 @@ func TestRun_Patterns(t *testing.T) {
 	}
 	served := withDials("dial 10 at=host went=ok service=wiki; dial 2000 at=host went=ok service=wiki")
 	check(t, []row{
-		{"eight recoveries in an hour", tenDays("lost 100 135 5; up 101 136 5"), "lost over 100-136 frequent"},
-		{"seven", tenDays("lost 100 130 5; up 101 131 5"), ""},
-		{"eight within the limit", tenDays("lost 100 104 .5; up 100.25 105 .5"), ""},
 		{"four without a success", tenDays("refused 100 130 10"), "refused over 100-130 frequent"},
-		{"three", tenDays("refused 100 120 10"), ""},
-		{"four below the noise rate", tenDays("noisy 100 130 10"), ""},
-		{"five requests in three hours", tenDays("no-host 100 260 40"), "no-host over 100-260 frequent"},
-		{"four", tenDays("no-host 100 220 40"), ""},
-		{"a burst that the usual rate explains", tenDays("refused 200 14000 40; refused 100 130 10"), ""},
-		{"sixteen, whatever the usual rate", tenDays("refused 200 14000 40; refused 100 145 3"), "refused over 100-145 frequent"},
 		{"a pattern before the reported occurrence", tenDays("refused 100 130 10; refused 900 910 1"), "refused over 900-910"},
 		{"the latest pattern is described", first("refused 100 130 10 peer=a; refused 900 940 10 peer=b").Recurrence.Count, 5},
 		{"three requests without a success", tenDays("no-server 100 500 200; up 600"), "no-server over 100-600 persistent"},
-		{"a success in between", tenDays("no-server 100 500 200; up 400"), ""},
 		{"no success would be logged", tenDays("no-server 100 500 200"), ""},
 		{"a late request does not date a backend's recovery", tenDays("no-backend 100 500 200 service=wiki", served), "no-backend over 100-500 persistent"},
-		{"backends of different services", tenDays("no-backend 100 300 200 service=wiki; no-backend 500 service=mail", served), ""},
 		{"ten subjects in a row", tenDays(subjects("refused", 10, 1)), "refused over 100-109 widespread"},
-		{"nine", tenDays(subjects("refused", 9, 1)), ""},
-		{"ten within the limit", tenDays(subjects("refused", 10, .5)), ""},
-		{"ten without a baseline", judged(subjects("refused", 10, 1) + "ok 115"), ""},
 		{"five regular failures", tenDays("no-host 100 900 200; no-host 990"), "no-host over 100-900 periodic"},
 		{"they mark the finding", first("no-host 100 900 200").Periodic, true},
 		{"other patterns do not", first("refused 100 130 10").Periodic, false},
-		{"four and an irregular one", tenDays("no-host 100 700 200; no-host 990"), ""},
-		{"only requests are scheduled", tenDays("refused 100 900 200"), ""},
-		{"maintenance hits a varying number", tenDays("no-host 100 900 200; no-host 301"), ""},
-		{"a probe that was always there", tenDays("probe 100 900 200"), ""},
-		{"a new one", tenDays("probe 1100 1900 200"), "probe over 1100-1900 periodic"},
 		{"twenty at a new rate", tenDays("refused 100; refused 9000 10140 60"), "refused over 9000-10140 rising"},
-		{"the rise begins with its first episode", tenDays("refused 9000 10800 60"), "refused over 9000-10800 rising"},
-		{"nineteen", tenDays("refused 9000 10080 60"), ""},
-		{"too few in a day", tenDays("refused 9000 13000 200"), ""},
-		{"twelve requests at a new rate", tenDays("no-server 9000 9770 70; up 9001 9771 70"), "no-server over 9000-9771 rising"},
-		{"requests need three days of baseline", tenDays("no-server 3000 3770 70; up 3001 3771 70"), ""},
 	})
 }
