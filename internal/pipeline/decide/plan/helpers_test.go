@@ -25,22 +25,59 @@ func newScope(log string) *finding.Scope { return logtest.NewScope(testRules(), 
 func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 
 var testRules = logtest.LoadRules(`
+attempts: [{name: connect, failure: cannot connect, success: [up], layer: control}, {name: enroll, failure: cannot enroll}]
+line-values: {read-only-commands: [ls], patterns: ['unit (?P<supervised>ziti-\w+)']}
+clues: {unknown-error: recipe-report}
 installations:
+  local: (?:the client)?
   targets:
     - {component: controller, run-on: the controller, commands: ctl}
+    - {component: router, run-on: the router, commands: rtr}
+    - {component: tunneler, run-on: the tunneler}
     - {run-on: the affected host}
   types:
     - {id: docker, pattern: in a container, wrappers: {docker: docker}, excludes: bare metal, unsupported: wipe, rewrites: [{match: ctl restart, replace: docker restart}]}
+    - {id: package, pattern: from a package}
+    - {id: windows, pattern: on Windows}
 network:
+  units: {controller: ziti-controller, router: ziti-router}
   generic-names: [router, tunneler]
 recipes:
   - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
+  - {id: recipe-report, title: Report, steps: [{do: Report.}]}
+  - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
+  - {id: recipe-give-output-back, title: Offer, steps: [{do: Offer.}]}
+  - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
+  - {id: recipe-stopped-unit, title: Start, steps: [{restore: "Start {unit}."}]}
+  - id: recipe-confirm-fix
+    title: Confirm
+    steps:
+      - {confirm: "files", if: {known: files}}
+      - {confirm: "by-command", if: {known: by-command}}
+      - {confirm: "cluster", if: {known: cluster}}
+      - {confirm: "by-host-log {hosts}", if: {known: by-host-log}}
+      - {confirm: "by-dial {client|anyone}", if: {known: by-dial}}
+      - {confirm: "by-start", if: {known: by-start}}
+      - {confirm: "by-connection {from} {to}", if: {known: by-connection}}
+      - {confirm: "by-line", if: {known: by-line}}
+      - {confirm: "by-retry", if: {known: by-retry}}
+      - {confirm: "by-absence {named-hosts|here}", if: {known: by-absence}}
 signatures:
+  - {id: lost, FAILURE, operation: connect, program: router}
+  - {id: offline, FAILURE, operation: connect, program: controller}
+  - {id: unenrolled, FAILURE, operation: enroll}
+  - {id: script, FAILURE, operation: enroll, program: deployment}
+  - {id: command, FAILURE, program: cli}
+  - {id: corrupt, FAILURE, steps: [{repair: Wipe., risky: true, for: any, warning: Data is lost.}]}
+  - {id: bug, FAILURE, bug: {issue: "a/b#1", fixed: [1.2.0, 2.0.1]}}
+  - {id: open-bug, FAILURE, bug: {issue: "a/b#2", unaffected: {title: Ordinary, remedy: Retry.}}}
   - {id: failed, FAILURE}
   - {id: wrapper, title: Failure, category: raft, severity: error, texts: ["unable to load the widget catalog file: %v"]}
   - {id: caused, FAILURE, steps: [{do: List., command: ls}, {do: Wipe., warning: Data is lost.}]}
   - {id: units, FAILURE, steps: [{recipe: recipe-restart}]}
-  - {id: up, INFO}
+  - {id: up, INFO, program: router}
+diagnoses:
+  - {id: outage, FAULT, SEE(failed), default-installation: docker, resolved-by: [{see: up}]}
 `)
 
 type option = func(*finding.Linked)
@@ -68,3 +105,52 @@ func instructions(steps []diagnosis.Step) string {
 }
 
 func runOn(text string) diagnosis.RunOn { return rules.FillRunOn(text, nil, nil) }
+
+// A setup changes a draft before it is edited.
+type setup = func(*draft)
+
+// newDraft returns the draft of the ongoing finding in a log, which leads an incident.
+func newDraft(log string, setups ...setup) *draft {
+	c := linked(log)
+	c.Scope, c.Incident = logtest.NewNetwork(testRules(), log), &finding.Incident{Members: list(&finding.Failure{})}
+	d := &draft{Planner: New(&diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope, list(c), nil)}
+	d.Diagnosis, d.Finding, d.Advice.Meaning, d.all = *c.Outline(), c, &rules.Meaning{}, list(d)
+	for _, apply := range setups {
+		apply(d)
+	}
+	return d
+}
+
+// after returns a function that applies an edit to the draft of a log, and returns its instructions.
+func after(edit func(*draft)) func(log string, setups ...setup) string {
+	return func(log string, setups ...setup) string {
+		return instructions(newDraft(log, append(setups, edit)...).Remediation)
+	}
+}
+
+// The steps that most cases consist of.
+var (
+	restore     = step{Do: "Restore.", Purpose: diagnosis.ToRestore}
+	look        = step{Do: "Look.", Purpose: diagnosis.ToCheck, Command: "ls"}
+	repair      = step{Do: "Repair.", Purpose: diagnosis.ToRepair}
+	investigate = step{Do: "Investigate.", Purpose: diagnosis.ToInvestigate}
+	prevent     = step{Do: "Prevent.", Purpose: diagnosis.ToPrevent}
+	confirm     = step{Do: "Confirm.", Purpose: diagnosis.ToConfirm}
+)
+
+func on(host string, st step) step {
+	st.SetRunOn(diagnosis.RunOn{Place: host, Hosts: strings.Split(host, " and ")})
+	return st
+}
+
+func having(steps ...step) setup { return func(d *draft) { d.replace(steps) } }
+
+func isResolved(d *draft)    { d.Status, d.Finding.Status = diagnosis.Resolved, diagnosis.Resolved }
+func isConsequence(d *draft) { d.Finding.Origin, d.Finding.Incident = &finding.Linked{}, nil }
+func isSymptom(d *draft)     { d.Finding.Symptom = true }
+func isUnconfirmed(d *draft) { d.Advice.Unconfirmed, d.Advice.HowToConfirm = true, "Verify." }
+func isBug(d *draft)         { d.Defect = d.set.Signature("bug").Bug.ForReport() }
+func crashed(d *draft) {
+	d.nodes[0].State, d.Layer = diagnosis.MemberCrashed, string(rules.ProcessLayer)
+}
+func neverRan(d *draft) { d.history.Node("c1").LastLifetime().NeverRan = true }

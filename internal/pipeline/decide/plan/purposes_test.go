@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"strings"
 	"testing"
 
 	"zlog/internal/data/diagnosis"
@@ -51,5 +52,103 @@ func TestSelectForResolved_ChecksTheConfirmedCause(t *testing.T) {
 		{"an instruction", isOnlyStep(rules.Cause{Check: "run `df`.", Confirmed: true}), true},
 		{"but no observation", isOnlyStep(rules.Cause{Check: "writes fail.", Confirmed: true}), false},
 		{"and no open cause", isOnlyStep(rules.Cause{Check: "run `df`."}), false},
+	})
+}
+
+func TestSelectForResolved_SearchesForAnOpenCause(t *testing.T) {
+	searches := func(setups ...setup) bool {
+		return strings.Contains(after((*draft).selectForResolved)("failed 0", append(list(isResolved, having(repair, prevent)), setups...)...), "Search.")
+	}
+	class := func(c rules.Class) setup { return func(d *draft) { d.Finding.Incident.Lead().Class = c } }
+	fault := func(openCauses int) setup {
+		return func(d *draft) {
+			d.Advice.Fault, d.Alternatives = &finding.Procedure{}, make([]diagnosis.AlternativeCause, openCauses)
+		}
+	}
+	endsWith := func(kind diagnosis.TurnKind) setup {
+		return func(d *draft) {
+			d.Finding.Incident.LastEdits, d.WhatHappened = list(finding.Change{}), list(diagnosis.Turn{Kind: kind, Time: stamp(5)})
+		}
+	}
+	check(t, []row{
+		{"a symptom", searches(isSymptom), true},
+		{"a rule that names the cause", searches(), false},
+		{"unless it is unconfirmed", searches(isUnconfirmed), true},
+		{"or no step would remain", searches(having(repair)), true},
+		{"a confirmed cause", searches(isSymptom, func(d *draft) { d.Cause = "A proxy." }), false},
+		{"an error that names one", searches(isSymptom, class(rules.Resource)), false},
+		{"a timeout names none", searches(class(rules.Silence)), true},
+		{"a fault without open causes", searches(isSymptom, fault(0)), false},
+		{"one with some", searches(fault(2)), true},
+		{"an edit ended it", searches(isSymptom, endsWith(diagnosis.Edited)), false},
+		{"a restart does not say what changed", searches(isSymptom, endsWith(diagnosis.NodeRestarted)), true},
+		{"a known bug", searches(isSymptom, isBug), false},
+		{"the rule has its own investigation", searches(isSymptom, having(investigate)), false},
+		{"a consequence", searches(isSymptom, isConsequence), false},
+	})
+}
+
+func TestOrderForOngoing(t *testing.T) {
+	ordered := after((*draft).orderForOngoing)
+	check(t, []row{
+		{"restore first, and confirm last", ordered("failed 0", having(confirm, look, repair, restore)), "Restore. Look. Repair. Confirm."},
+		{"a missing confirmation is added", ordered("failed 0", having(repair)), "Repair. by-absence here"},
+		{"but not to a consequence", ordered("failed 0", having(repair), isConsequence), "Repair."},
+		{"advice on prevention has no commands", newDraft("failed 0", having(prevent, step{Do: "Run.", Command: "ls", Purpose: diagnosis.ToPrevent}), (*draft).notePrevention).Prevention, "Prevent."},
+	})
+}
+
+func TestOfferToReadOutput(t *testing.T) {
+	offered := after((*draft).offerToReadOutput)
+	listing := step{Do: "List.", Command: "ls", AsksList: true}
+	check(t, []row{
+		{"the first list that decides a cause", offered("failed 0", having(look, listing, listing)), "Look. List. Offer. List."},
+		{"the fault is known", offered("failed 0", having(listing), func(d *draft) { d.Finding.Incident.Fault = &finding.Fault{} }), "List."},
+	})
+}
+
+func TestRestoreConsequences(t *testing.T) {
+	restored := after((*draft).restoreConsequences)
+	causes := func(setups ...setup) setup {
+		return func(d *draft) {
+			follows := func(e *draft) { e.Finding.Origin = d.Finding }
+			d.all = append(d.all, newDraft("failed 1", append(list(follows, having(look, on("c1", restore))), setups...)...))
+		}
+	}
+	const log = "failed 1; started 0 id=c1"
+	check(t, []row{
+		{"an ongoing consequence is restored first", restored(log, having(repair), crashed, causes()), "Restore. Repair."},
+		{"it is over", restored(log, causes(isResolved)), ""},
+		{"its cause is over", restored(log, isResolved, causes()), ""},
+		{"it has another cause", restored(log, causes(isConsequence)), ""},
+		{"the process cannot start before the repair", restored(log, crashed, neverRan, causes()), ""},
+	})
+}
+
+func TestDropRepeats(t *testing.T) {
+	kept := func(steps ...step) int {
+		return len(newDraft("failed 0", having(steps...), (*draft).dropRepeats).Remediation)
+	}
+	reworded := func(st step) step { st.Do = "In other words."; return st }
+	warned := func(st step) step { st.Danger = "Careful."; return st }
+	restart := step{Do: "Restart.", Command: "ctl restart", Purpose: diagnosis.ToRepair}
+	start, startToo := step{Do: "Start.", Command: "ctl start", Purpose: diagnosis.ToRestore, StartsStopped: true}, step{StartsStopped: true}
+	inRecipe := step{Do: "Stop.", Recipe: &diagnosis.Recipe{}}
+	check(t, []row{
+		{"the same step", kept(restart, look, restart), 2},
+		{"on another host", kept(on("c1", look), on("c2", look)), 2},
+		{"for other versions", kept(repair, step{Do: repair.Do, Versions: "<2.0.0"}), 2},
+		{"with a new warning", kept(restart, warned(restart)), 2},
+		{"with the same warning", kept(warned(restart), warned(restart)), 1},
+		{"the same check in other words", kept(look, reworded(look)), 1},
+		{"a second restart may apply a second change", kept(restart, reworded(restart)), 2},
+		{"a check that decides a risky step", kept(look, look, step{Risky: true}), 3},
+		{"a recipe stays whole", kept(inRecipe, inRecipe), 2},
+		{"one confirmation is enough", kept(confirm, reworded(confirm)), 1},
+		{"one start is enough", kept(start, on("c1", startToo)), 1},
+		{"for each host", kept(on("c2", start), on("c1", startToo)), 2},
+		{"and each program", kept(start, step{StartsStopped: true, Command: "rtr start"}), 2},
+		{"a start with a warning stays", kept(start, warned(startToo)), 2},
+		{"another way to restore starts nothing", kept(restore, startToo), 2},
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/streams"
 	"zlog/internal/pipeline/logtest"
+	"zlog/rules"
 )
 
 type step = diagnosis.Step
@@ -172,5 +173,32 @@ func TestStepsOfSimilar(t *testing.T) {
 	check(t, []row{
 		{"its steps end before a risk", instructions(stepsOfSimilar(testRules(), testRules().Signature("caused"), "")), "List. Compare it with that rule."},
 		{"and before a recipe", instructions(stepsOfSimilar(testRules(), testRules().Signature("units"), "")), "Compare it with that rule."},
+	})
+}
+
+func TestSteps_SpareMembersWithoutALog(t *testing.T) {
+	now, recipe := newHistory("started 0 id=c1", "became-leader 2s", voters).Now(), &diagnosis.Recipe{}
+	remaining := func(last step, hasUnmatchedLogs bool) string {
+		last.Do, last.Recipe = "Act.", recipe
+		d := diagnosis.Diagnosis{Remediation: list(look, step{Do: "Prepare.", Recipe: recipe}, last)}
+		dropStepsAgainstHealthyMembers(&d, now, hasUnmatchedLogs)
+		return instructions(d.Remediation)
+	}
+	reset := step{Impact: diagnosis.ImpactReset, Member: "c2"}
+	check(t, []row{
+		{"an unmatched log may be its own, so the whole recipe goes", remaining(reset, true), "Look."},
+		{"all logs are matched", remaining(reset, false), "Look. Prepare. Act."},
+		{"a stop destroys nothing", remaining(step{Impact: diagnosis.ImpactStop, Member: "c2"}, true), "Look. Prepare. Act."},
+	})
+}
+
+func TestSteps_ControllersToReset(t *testing.T) {
+	c := linked("failed 1", withHistory(threeVoters("founded@c2 1s", "founded@c3 1s", "stopped@c3 50s")...))
+	c.Rule = &rules.Diagnosis{Keeps: "c1"}
+	listed := func(name string) []string { return listedMembers(c, name, func(name string) string { return name }) }
+	check(t, []row{
+		{"the others that have data of their own", listed("c3.other-foreign"), "[c2]"},
+		{"those of them that are stopped", listed("c2.stopped-foreign"), "[c3]"},
+		{"the other one runs", listed("c3.stopped-foreign"), "[]"},
 	})
 }

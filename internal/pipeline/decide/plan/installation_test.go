@@ -1,0 +1,49 @@
+package plan
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestDetectUnits(t *testing.T) {
+	unit := func(log string) string {
+		return newDraft("failed 9 | from a package; started 5 id=c1;" + log).nodes[0].CustomUnit
+	}
+	const own = "service-started 5 | unit ziti-lab;"
+	check(t, []row{
+		{"systemd started it with the process", unit(own), "ziti-lab"},
+		{"at another time", unit("service-started 7 | unit ziti-lab"), ""},
+		{"with a second unit", unit(own + "service-started 5 | unit ziti-other"), ""},
+		{"the packaged unit ran too", unit(own + "service-exited 1 | unit ziti-controller"), ""},
+	})
+}
+
+func TestTargetInstallation(t *testing.T) {
+	target := func(log, command, host string) string {
+		d := newDraft(log)
+		home, _ := d.adapter.targetInstallation(command, runOn(host), d.Nodes)
+		return home.ID()
+	}
+	const windows, router = "failed@t1 0 | on Windows", "failed@r1 0 | in a container"
+	check(t, []row{
+		{"the reader's shell is that of the only log", target(windows, "ls", "the client"), "windows"},
+		{"there are other logs", target(windows+"; up 1", "ls", "the client"), ""},
+		{"the step is for another host", target(windows, "ls", "the proxy"), ""},
+		{"it needs a controller", target(windows, "ctl restart", ""), ""},
+		{"or a router", target(windows, "rtr restart", ""), ""},
+		{"the ziti CLI runs anywhere", target(windows, "ziti ctl", ""), "windows"},
+		{"a router's built-in tunneler", target(router, "rtr restart", "the tunneler"), "docker"},
+		{"another tunneler", target(router, "ls", "the tunneler"), ""},
+	})
+}
+
+func TestIsLeftCrashed(t *testing.T) {
+	a := newDraft("failed 0; panicked@c2 5; unreachable 6 15 1 peer=c2 why=refused;" + strings.Join(threeVoters(), ";")).adapter
+	check(t, []row{
+		{"a step for the crashed member", a.isLeftCrashed(on("c2", restore), list(look)), true},
+		{"for another", a.isLeftCrashed(on("c1", restore), nil), false},
+		{"after a step that stops it", a.isLeftCrashed(on("c2", restore), list(step{Impact: diagnosis.ImpactStop})), false},
+	})
+}

@@ -1,0 +1,72 @@
+package plan
+
+import (
+	"cmp"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+func TestUnedited_Sources(t *testing.T) {
+	steps := func(advice finding.Advice, setups ...setup) []step {
+		d := newDraft("failed 0", setups...)
+		d.Advice = advice
+		d.Advice.Meaning = cmp.Or(advice.Meaning, &rules.Meaning{Steps: list(repair), Remedy: "Unused."})
+		return Unedited(d.Described).Remediation
+	}
+	from := func(advice finding.Advice) string { return instructions(steps(advice)) }
+	says := func(do string) *finding.Procedure {
+		return &finding.Procedure{Steps: list(rules.RemediationStep{Do: do}), Value: func(string) string { return "" }}
+	}
+	inner := &rules.Meaning{Steps: list(look)}
+	scheduled := func(d *draft) { d.Finding.Incident.Schedule = &finding.Schedule{} }
+	check(t, []row{
+		{"the rule's steps", from(finding.Advice{}), "Repair."},
+		{"or else its remedy", from(finding.Advice{Meaning: &rules.Meaning{Remedy: "Fix."}}), "Fix."},
+		{"a fault replaces them", from(finding.Advice{Fault: says("Fault.")}), "Fault."},
+		{"an underlying error precedes them", from(finding.Advice{Error: inner}), "Look. Repair."},
+		{"unless they prepare its repair", from(finding.Advice{Error: inner, RulePrepares: true}), "Repair. Look."},
+		{"triggers come first", from(finding.Advice{Change: says("Change."), Cause: says("Cause.")}), "Cause. Change. Repair."},
+		{"the CLI's output outranks all", from(finding.Advice{Change: says("Change."), Settled: says("Settled.")}), "Settled."},
+		{"other nodes have the same fault", steps(finding.Advice{RepeatOn: list("c2")})[1].RunOn.Hosts, "[c2]"},
+		{"a schedule is investigated", steps(finding.Advice{}, scheduled)[0].Purpose, diagnosis.ToInvestigate},
+		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner).Remediation), "Look."},
+	})
+}
+
+func TestAlone_Inconclusive(t *testing.T) {
+	verbs := func(kind finding.Kind, advice finding.Advice) []any {
+		d := newDraft("failed 0")
+		d.Finding.Kind, d.Finding.Unknown, d.Advice = kind, &rules.UnknownGroup{Unknown: diagnosis.Unknown{Text: "odd"}}, advice
+		return each(Alone(d.Described, d.nodes).Remediation, func(st step) any { return strings.Fields(st.Do)[0] })
+	}
+	fix := &rules.Meaning{Steps: list(repair, look)}
+	open := &rules.Meaning{Steps: list(look, repair), Causes: []rules.Cause{{Cause: "A", Check: "a"}, {Cause: "B", Check: "b"}}}
+	check(t, []row{
+		{"an unknown message", verbs(finding.Unknown, finding.Advice{}), "[Report.]"},
+		{"its error has one remedy", verbs(finding.Unknown, finding.Advice{Meaning: fix}), "[Repair. Look.]"},
+		{"its error has several causes", verbs(finding.Unknown, finding.Advice{Meaning: open}), "[Look. Repair. Report.]"},
+		{"a doubt needs the full log, and no repair", verbs(finding.Doubt, finding.Advice{Meaning: fix}), "[Export Copy]"},
+		{"a look may settle it sooner", verbs(finding.Doubt, finding.Advice{Meaning: open}), "[Look. Export Copy]"},
+		{"a longer log adds nothing to a notice", verbs(finding.Doubt, finding.Advice{Meaning: fix, IsNotice: true}), "[Repair. Look.]"},
+		{"a retry succeeded", verbs(finding.Doubt, finding.Advice{Meaning: fix, Retried: true}), "[]"},
+	})
+}
+
+func TestProcedure_AssumedInstallation(t *testing.T) {
+	command := func(log string) string {
+		d := newDraft("failed 1; started 0 id=c1;" + log)
+		d.Finding.Rule = d.set.Diagnosis("outage")
+		steps := list(rules.RemediationStep{Do: "Restart.", Command: "ctl restart"})
+		return procedure(d.Finding, steps, func(string) string { return "" }, rules.LineContext{}, d.nodes)[0].Command
+	}
+	const dataDir = "storage-opened 0 | dbPath=/data/a.db"
+	check(t, []row{
+		{"a data directory would have shown another", command(dataDir), "docker restart"},
+		{"none is logged", command(""), "ctl restart"},
+		{"a controller's installation is known", command(dataDir + " from a package"), "ctl restart"},
+	})
+}
