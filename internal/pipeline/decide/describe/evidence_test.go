@@ -1,13 +1,18 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/survey"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 // Otherwise a line of the first occurrence is counted for the repeats in the second.
@@ -89,5 +94,81 @@ func TestDescribeRule_TimeAndCountAreThoseOfTheSentence(t *testing.T) {
 	check(t, []row{
 		{"the lines of the step, on its node, in its occurrence", counted.Summary, "c1 failed 3 times."},
 		{"the time of its solution", counted.SummaryAt, stamp(1)},
+	})
+}
+
+func TestLineWithReason(t *testing.T) {
+	line := func(log, id string) int {
+		return cmp.Or(lineWithReason(linked(log, incident("rejected"), fault(id, "c1")).Incident), &event.Match{}).Line
+	}
+	const full = "failed 0 peer=r1 | no space left;"
+	check(t, []row{
+		{"the first connection with an error", line("failed 0 peer=r1; failed 1 2 1 peer=r1 | has expired", "gone"), 2},
+		{"none has one", line("failed 0 peer=r1; rejected 1", "gone"), 0},
+		{"the most frequent message with the fault's error", line(full+"rejected 1 5 1 | no space left", "no-space"), 2},
+		{"that message has another error", line(full+"rejected 1 5 1 | has expired", "no-space"), 1},
+	})
+}
+
+func TestNamesBehindIDs(t *testing.T) {
+	named := func(kind, line string) string {
+		s := newScope("up 0")
+		s.Inventory.Add(rules.Reference{Kind: kind, ID: "x7", Name: "alpha"}, "")
+		return namesBehindIDs(s, list(rules.Reference{Kind: kind, ID: "x7"}), line)
+	}
+	check(t, []row{
+		{"a router", named("router", "x7"), "router alpha"},
+		{"a service", named("service", "x7"), "service alpha"},
+		{"the line has the name", named("router", "x7 alpha"), ""},
+		{"another kind", named("controller", "x7"), ""},
+	})
+}
+
+func TestFindings_Symptoms(t *testing.T) {
+	marked := func(log string) []any {
+		return each(described(log, asRule("dials"), incident()).Evidence, func(e diagnosis.Evidence) any { return e.Symptom })
+	}
+	check(t, []row{
+		{"the first line of a symptom", marked("failed 0; notice 1 2 1"), "[false true false]"},
+		{"it comes after the incident", marked("failed 0; notice 60"), "[false]"},
+	})
+}
+
+func TestFindings_Clues(t *testing.T) {
+	note := func(at string, kind finding.ClueKind) string {
+		return described("failed 5; edit "+at, incident(), func(c *finding.Linked) {
+			c.Incident.Clues = list(finding.Clue{Kind: kind, Line: c.Scope.Of("edit")[0]})
+		}).Clues[0].Note
+	}
+	caused := described("failed 5; edit 2", incident(), func(c *finding.Linked) { c.Incident.Cause = c.Scope.Of("edit")[0] })
+	isUnchecked := func(fullAt time.Time) bool {
+		return slices.ContainsFunc(described("failed 5", incident(), func(c *finding.Linked) {
+			c.Scope.Survey = func(string) *survey.Node { return &survey.Node{FullAt: fullAt} }
+		}).Reasoning, func(a diagnosis.Argument) bool { return a.Kind == diagnosis.Unchecked })
+	}
+	check(t, []row{
+		{"a new message within a minute", note("4", finding.FirstTime), clueNotes[finding.FirstTime]},
+		{"an earlier one is not just before", note("3", finding.FirstTime), clueNotes[finding.LongBefore]},
+		{"a known cause is key, and leads the steps", show(caused.Clues[0].Key, instructions(caused.Remediation)), "true Revert. Fix."},
+		{"the survey was full before the onset", isUnchecked(minute(4)), true},
+		{"only afterward", isUnchecked(minute(6)), false},
+		{"never", isUnchecked(time.Time{}), false},
+	})
+}
+
+func TestFindings_SummaryNamesWhatTheCausesOmit(t *testing.T) {
+	routers := func(log string, online ...string) string {
+		return mentioned(described(log, incident(), func(c *finding.Linked) { c.Incident.OnlineRouters = online }).Summary)
+	}
+	namesBug := func(log, bug string) bool {
+		return strings.Contains(described(log, func(c *finding.Linked) { c.Bugs.Possible = list(testRules().Signature(bug)) }, resolved).Summary, "a/b#")
+	}
+	check(t, []row{
+		{"the router that was online", routers("no-router 0", "r1"), "r1"},
+		{"several", routers("no-router 0", "r1", "r2"), "r1 r2"},
+		{"no cause blames a router", routers("failed 0", "r1"), ""},
+		{"a bug with the same frames, beside a confirmed cause", namesBug("caused 0 | via proxy", "suspect"), true},
+		{"one without frames", namesBug("caused 0 | via proxy", "bug"), false},
+		{"the open causes list it", namesBug("failed 0", "suspect"), false},
 	})
 }

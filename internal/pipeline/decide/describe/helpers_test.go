@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"zlog/internal/base/testcase"
@@ -55,11 +56,12 @@ network:
   faults:
     - {id: gone, claim: "{place} is down", headline: "{subject} is down", resolved-headline: "{subject} was down",
        summary: Is down., resolved-summary: Was down., steps: [{do: Start.}], resolved-steps: [{do: Review.}]}
+    - {id: cut-off, headline: "{subject} is cut off", summary: Cut off., defers-to: [expiry], steps: [{do: Connect.}]}
     - {id: no-space, headline: "{subject} is full"}
 reasons:
   - {id: no-listener, summary: refused, owner: target, class: refused, passing: true, texts: [connection refused], meaning: Closed.}
   - {id: no-space, summary: disk full, owner: self, class: resource, texts: [no space left], meaning: Full., steps: [{do: List., command: ls}]}
-  - {id: expiry, summary: expired, owner: pki, class: trust, texts: [has expired], meaning: Expired.}
+  - {id: expiry, summary: expired, owner: pki, class: trust, texts: [has expired], meaning: Expired., steps: [{do: Renew.}]}
   - {id: typo, summary: typo, owner: operator, texts: [bad address], meaning: Invalid., steps: [{do: Edit.}],
      causes: [{cause: No port, check: Look., confirmed-by: [missing port]}]}
 recipes:
@@ -81,10 +83,17 @@ signatures:
   - {id: crash, title: Crash, category: site, severity: error, frames: ["mesh.(*queue).Push"]}
   - {id: bug, FAILURE, bug: {issue: "a/b#1", fixed: [1.2.0, 2.0.1]}, steps: [{do: Wait.}]}
   - {id: prose-bug, FAILURE, bug: {issue: "a/b#3"}, remedy: Restart.}
+  - {id: suspect, FAILURE, frames: [mesh.Dial], bug: {issue: "a/b#4", fixed: [1.2.0], conclusive: false}}
+  - {id: no-router, FAILURE, causes: [{cause: Offline, check: Look., if: {state: [router-offline]}}]}
   - {id: open-bug, FAILURE, bug: {issue: "a/b#2", unaffected: {title: Ordinary, remedy: Retry.}}}
   - {id: edit, INFO, steps: [{do: Revert.}]}
   - {id: up, INFO}
 diagnoses:
+  - {id: away, FAULT, SEE("fact:member-away", "fact:quorum-lost", "fact:quorum-unreachable")}
+  - {id: exited, FAULT, SEE(failed), layer: process, headline: "{node} exited", resolved-by: [{see: up, at: node}],
+     remedy: [{repair: Repair., run-on: "{node}"}]}
+  - {id: guess, FAULT, when: [{confidence: possible, steps: [{see: failed}]}]}
+  - {id: dials, FAULT, SEE(failed), layer: dial, program: any, symptoms: [notice], evidence: [notice]}
   - {id: plain, FAULT, SEE(failed), default-installation: docker, remedy: [{do: Repair., command: ctl restart}]}
   - {id: counted, title: Counted, kind: fault, severity: error, summary: "{node} failed {it.count} times.", cause: Cause., SEE(failed)}
   - {id: api, FAULT, SEE(failed), layer: api, implies: [quorum]}
@@ -232,4 +241,15 @@ func quoted(d diagnosis.Diagnosis) string {
 	return show(each(d.Evidence, func(e diagnosis.Evidence) any {
 		return strings.TrimSuffix(fmt.Sprint(e.Line, "x", e.Count), "x1") + map[bool]string{true: "*"}[e.Key]
 	})...)
+}
+
+// inNetwork gives c the history, the dials and the facts of a log. It must be the first option.
+func inNetwork(log string) option {
+	return func(c *finding.Linked) { c.Scope = logtest.NewNetwork(testRules(), log) }
+}
+
+// mentioned returns the names of entities, the times of day and the numbers in a text, whatever its wording.
+func mentioned(text string) string {
+	text = regexp.MustCompile(`2026-11-22T|:\d\dZ`).ReplaceAllString(text, "")
+	return strings.Join(regexp.MustCompile(`\b[bcrst]?\d+(:\d+)?\b`).FindAllString(text, -1), " ")
 }

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -58,5 +59,21 @@ func TestFindings_Quotation(t *testing.T) {
 		{"a long unknown error is quoted whole", described("wrapper 0" + logged(wrapped+long)).QuoteWhole, true},
 		{"a short one is not", described("wrapper 0" + logged(wrapped+"odd")).QuoteWhole, false},
 		{"nor a known message", described("failed 0" + logged(long)).QuoteWhole, false},
+	})
+}
+
+func TestQuoteUnknownError(t *testing.T) {
+	const record = `wrapper 1 | {"level":"%s","msg":"unable to load the widget catalog file: the gears are jammed"}`
+	quote := func(first, level string, options ...option) string {
+		support := func(c *finding.Linked) { c.Supporting = c.Scope.Of("wrapper") }
+		return described(first+";"+fmt.Sprintf(record, level), append(list(asRule("plain"), support, incident()), options...)...).Error
+	}
+	const jammed = "the gears are jammed"
+	check(t, []row{
+		{"no rule accounts for it", quote("failed 0", "error"), jammed},
+		{"nor does a fault", quote("failed 0 peer=r1", "error", fault("gone", "r1")), jammed},
+		{"the finding rests on a known error", quote("failed 0 | has expired", "error"), ""},
+		{"or its fault does", quote("failed 0 peer=r1 | has expired", "error", fault("gone", "r1")), ""},
+		{"the line is no failure", quote("failed 0", "info"), ""},
 	})
 }

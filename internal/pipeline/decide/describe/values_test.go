@@ -5,7 +5,6 @@ import (
 
 	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/pipeline/decide/plan"
 	"zlog/rules"
 )
 
@@ -18,11 +17,6 @@ func TestValuesForSteps(t *testing.T) {
 	answered := func(log string, options ...option) any {
 		return sharedCauses(linked(log, options...))(rules.PeerErrorUnknown, nil) == logic.No
 	}
-	assumed := func(text, installation string) any {
-		c := linked("failed 0", asRule("plain"), withHistory("started@c1 0s id=c1", "storage-opened@c1 1s"))
-		c.Scope.History.Matches[1].Text, c.Scope.Nodes[0].Installation = text, installation
-		return plan.Alone(One(c, c.Scope.Nodes), c.Scope.Nodes).Remediation[0].Command
-	}
 	mixed := []diagnosis.Node{{Name: "c1", Installation: "docker"}, {Name: "c10"}}
 	check(t, []row{
 		{"the time", inferred("time", "failed 5"), "2026-11-22 19:04 UTC"},
@@ -34,10 +28,52 @@ func TestValuesForSteps(t *testing.T) {
 		{"the peer logged its error", answered("failed 0 peer=r1; notice@r1 0", incident("notice")), true},
 		{"or the host did", answered("failed 0 at=host error=x", incident()), true},
 		{"a symptom is no reason", answered("failed 0 peer=r1 at=host; vague@r1 0", incident("vague")), false},
-		{"a data directory implies the default installation", assumed("dbPath=/data/a.db", ""), "docker restart"},
-		{"unless a log shows another", assumed("dbPath=/data/a.db", "package"), "ctl restart"},
-		{"no data directory", assumed("", ""), "ctl restart"},
 		{"a common installation", commonInstallation(mixed, "c1"), "docker"},
 		{"none in common", commonInstallation(mixed, "c1", "c10"), ""},
+	})
+}
+
+func TestOwnValue(t *testing.T) {
+	const own = "; started 0 id=c1; storage-opened 0 | dbPath=/data/a.db"
+	dataDir := func(log string) string { return inferredValues(linked(log, inNetwork(log+own)))("datadir") }
+	routerID := func(hasController bool) string {
+		c := linked("failed@r1 0", withHistory("up@r1 0"))
+		n := c.Scope.History.Node("r1")
+		n.RouterID, n.StatesRouterID, n.HasController = "abc", true, hasController
+		return ownValue(c, "routerId")
+	}
+	check(t, []row{
+		{"the directory of the only node", dataDir("failed 1"), "/data"},
+		{"of one of two", dataDir("failed 1; failed@c2 1"), ""},
+		{"a dial's error may be another host's", dataDir("no-host 1"), ""},
+		{"a router's own ID", routerID(false), "abc"},
+		{"a controller logs the IDs of all routers", routerID(true), ""},
+	})
+}
+
+func TestFirstOfPair(t *testing.T) {
+	isPair := func(log string) bool { return firstOfPair(linked(log).Lines) != nil }
+	check(t, []row{
+		{"a caller repeats the failure without its values", isPair("failed 0 peer=r1; failed 0"), true},
+		{"it has values of its own", isPair("failed 0 peer=r1; failed 0 peer=r2"), false},
+		{"a line lies in between", isPair("failed 0 peer=r1; up 0; failed 0"), false},
+		{"minutes lie in between", isPair("failed 0 peer=r1; failed 5"), false},
+	})
+}
+
+func TestIncidentNodes_PeersThatAreStillDown(t *testing.T) {
+	peers := func(status diagnosis.Status, reconnected ...string) []string {
+		log := "named@t1 1 peer=r1; named@t1 1 peer=r2"
+		for _, peer := range reconnected {
+			log += "; dial-name@t1 2 connection-type=edge-router state=up remote=" + peer
+		}
+		c := linked(log, inNetwork(log), incident())
+		c.Incident.Status = status
+		return incidentNodes(c, "peers").Names()
+	}
+	check(t, []row{
+		{"one is back", peers(diagnosis.Ongoing, "r1"), "[r2]"},
+		{"both are", peers(diagnosis.Ongoing, "r1", "r2"), "[r1 r2]"},
+		{"a past incident names them all", peers(diagnosis.Resolved, "r1"), "[r1 r2]"},
 	})
 }
