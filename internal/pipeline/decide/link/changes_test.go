@@ -68,3 +68,12 @@ func TestRun_KnownCause(t *testing.T) {
 		{"a process is down", "a link 300-310 r2>r1 refused; r1 causes 298; r1 stops 299", "298"},
 	})
 }
+
+func TestRun_LastEdits(t *testing.T) {
+	check(t, onFirst(func(c *finding.Linked) any { return len(c.Incident.LastEdits) }), []row{
+		{"an edit as it ended", "a edge 30-40 t1> resolved=41; c1 edits 40.5 no-router", "1"},
+		{"an earlier one", "a edge 30-40 t1> resolved=41; c1 edits 35 no-router", "0"},
+		{"one that does not bear on it", "a link 30-40 r1> resolved=41; c1 edits 40.5 no-router", "0"},
+		{"it has not ended", "a edge 30-40 t1>; c1 edits 40 no-router", "0"},
+	})
+}

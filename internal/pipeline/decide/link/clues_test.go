@@ -15,11 +15,12 @@ import (
 func TestRun_Clues(t *testing.T) {
 	kinds := map[finding.ClueKind]string{
 		finding.LastWords: "last", finding.DifferentStart: "start", finding.FirstTime: "first",
-		finding.MissingAtStart: "missing", finding.NearOnset: "near",
+		finding.MissingAtStart: "missing", finding.NearOnset: "near", finding.AtEnd: "end",
 	}
 	const (
 		fails     = "a link 200-210 r1>; r1 says 0 running; "
 		stops     = "a link 200-210 r2>r1 refused; r1 says 0 running; r1 stops 199; "
+		repaired  = "a link 200-399 r1> resolved=400; r1 says 0 running; r1 launches 199,400; "
 		restarted = "a link 200-210 r1>; r1 launches 0,199; "
 	)
 	check(t, onFirst(func(c *finding.Linked) any {
@@ -45,6 +46,9 @@ func TestRun_Clues(t *testing.T) {
 			"first paused; first flushed"},
 		{"a warning at the only start", fails + "r1 launches 199; r1 warns 199 jammed", "start jammed"},
 
+		{"just before the recovery", "a link 200-220 r1> resolved=221; r1 says 0 running; r1 says 219 flushed", "end flushed"},
+		{"long before it", "a link 200-220 r1> resolved=221; r1 says 0 running; r1 says 212 flushed", ""},
+
 		{"last words", stops + "r1 says 198.7 paused; r1 says 198.9 flushed", "last flushed; first paused"},
 		{"a line of the shutdown", stops + "r1 says 199.05 flushed", ""},
 
@@ -53,6 +57,8 @@ func TestRun_Clues(t *testing.T) {
 			"start loading the file /etc/b differs"},
 		{"the same path", restarted + "r1 says 0,199 loading the file /etc/a", ""},
 		{"no earlier start", "a link 200-210 r1>; r1 says 0 running; r1 launches 199; r1 says 199 proxying", ""},
+		{"the start that ended it lacks the line", repaired + "r1 says 199 proxying", "start proxying"},
+		{"that start has it too", repaired + "r1 says 199,400 proxying", ""},
 		{"a missing line", restarted + "r1 says 0 listening", "missing listening"},
 		{"but not beside another clue", restarted + "r1 says 0 listening; r1 says 199 proxying", "start proxying"},
 		{"nor if the error is known", "a link 200-210 r1> eof; r1 launches 0,199; r1 says 0 listening", ""},

@@ -119,3 +119,13 @@ func TestDate_WakingLaptopDoesNotDateRecovery(t *testing.T) {
 		t.Errorf("got %q, want it resolved at minute 30", got)
 	}
 }
+
+func TestReconnectedAtEnd_DeadEdgeConnection(t *testing.T) {
+	const timeouts = "z dial 10-15 t1> op=dial; t1 logs 30; "
+	check(t, func(s *scenario) any { return clock(s.net.reconnectedAtEnd(newGroup(s.failures()...))) }, []row{
+		{"the client notices it, and reconnects", timeouts + "t1 loses 15 r1; t1 connects 16 r1", "16"},
+		{"it does not reconnect", timeouts + "t1 loses 15 r1", ""},
+		{"a later loss is unrelated", timeouts + "t1 loses 20 r1; t1 connects 21 r1", ""},
+		{"other clients fail too", "z dial 10-15 t1,t2> op=dial; t1 logs 30; t1 loses 15 r1; t1 connects 16 r1", ""},
+	})
+}

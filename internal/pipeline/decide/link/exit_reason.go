@@ -29,7 +29,7 @@ func causesLoop(cause, effect *finding.Linked) bool {
 // loopsEndedBy returns, by node, the crash loops whose last exit has its reason among some lines of c. That is the line
 // of the exit itself, or a critical error at the same moment.
 func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process.CrashLoop {
-	if c.Kind != finding.Signature || c.Symptom || c.Scope.History == nil {
+	if c.Kind != finding.Signature || c.Symptom {
 		return nil
 	}
 	loops := map[string][]*process.CrashLoop{}

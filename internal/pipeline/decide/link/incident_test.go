@@ -175,3 +175,20 @@ func TestRun_MemberStaysDownAfterQuorumReturns(t *testing.T) {
 		{"retries end with it", quorum + "z control 10-12 r1>c1 refused retried", "a resolved; z resolved"},
 	})
 }
+
+func TestIsAspectOf(t *testing.T) {
+	const whole = "a link 10-60 r1,r2>r3 silence resolved; "
+	check(t, func(s *scenario) any {
+		var groups []*group
+		for _, f := range s.failures() {
+			g := newGroup(f)
+			g.Fault, groups = &finding.Fault{Place: f.Targets, Edges: f.Edges}, append(groups, g)
+		}
+		return isAspectOf(groups[1], groups[0])
+	}, []row{
+		{"a client meets the same fault later", whole + "b edge 40-45 t1>r3 silence", "true"},
+		{"at another router", whole + "b edge 40-45 t1>r4 silence", "false"},
+		{"with another error", whole + "b edge 40-45 t1>r3 refused", "false"},
+		{"it outlasts the fault", whole + "b edge 40-70 t1>r3 silence", "false"},
+	})
+}

@@ -150,3 +150,15 @@ func TestUnaffected(t *testing.T) {
 		{"only failures toward a controller count", "a api 10-30 t1>c1; z api 10-30 t2>r1", "t2"},
 	})
 }
+
+func TestRejectsEveryRouter(t *testing.T) {
+	const rejected = "a control 20-30 r1,r2,r3>c1; c1 boots 0"
+	check(t, answerTo(rejectsEveryRouter), []row{
+		{"none was accepted since the restart", rejected + ",19; c1 accepts 5 r4", "yes"},
+		{"one was", rejected + ",19; c1 accepts 25 r4", "no"},
+		{"no restart", rejected, "no"},
+		{"a restart after the onset", rejected + ",25", "no"},
+		{"only two routers", "a control 20-30 r1,r2>c1; c1 boots 0,19", "no"},
+		{"a network error is no rejection", "a control 20-30 r1,r2,r3>c1 refused; c1 boots 0,19", "no"},
+	})
+}

@@ -167,3 +167,21 @@ func TestRun_LogAccountsForStateCheck(t *testing.T) {
 		{"a check that names a cause", "a control 10 r1>; z - ? r1> check", apart},
 	})
 }
+
+func TestClosesConnectionsOf(t *testing.T) {
+	const closed = "; b link 10-15 r1> op=link closed"
+	check(t, func(s *scenario) any {
+		for _, c := range s.linked {
+			c.Reason = s.Rules.InnermostReason(c.LastLine().Text)
+		}
+		return closesConnectionsOf(s.linked[0], s.linked[1])
+	}, []row{
+		{"the listener says why", "a link 10-15 r2> op=link" + closed, "true"},
+		{"at other times", "a link 20-25 r2> op=link" + closed, "false"},
+		{"in another operation", "a link 10-15 r2> op=login" + closed, "false"},
+		{"on the same node", "a link 10-15 r1> op=link" + closed, "false"},
+		{"it only sees a closed connection too", "a link 10-15 r2> op=link closed" + closed, "false"},
+		{"it logs only a symptom", "a link 10-15 r2> op=link symptom" + closed, "false"},
+		{"the dialer has an error of its own", "a link 10-15 r2> op=link; b link 10-15 r1> op=link gateway", "false"},
+	})
+}
