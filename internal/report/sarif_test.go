@@ -121,7 +121,7 @@ func TestSARIF_OnlyStandardProperties(t *testing.T) {
 }
 
 // TestSARIF_MatchesSchema validates against the OASIS schema, whose license does not allow including it here.
-// ZLOG_SARIF_SCHEMA is the path of sarif-schema-2.1.0.json.
+// ZLOG_SARIF_SCHEMA is the path of sarif-schema-2.1.0.json, which .ci/run downloads.
 func TestSARIF_MatchesSchema(t *testing.T) {
 	path := os.Getenv("ZLOG_SARIF_SCHEMA")
 	if path == "" {
@@ -135,7 +135,11 @@ func TestSARIF_MatchesSchema(t *testing.T) {
 	}
 	empty := &diagnosis.Result{}
 	replaceNilSlices(reflect.ValueOf(empty).Elem())
-	for name, r := range map[string]*diagnosis.Result{"hostile": hostileResult(), "empty": empty} {
+	results := map[string]*diagnosis.Result{"hostile": hostileResult(), "empty": empty}
+	for _, name := range fixtureNames {
+		results[name] = loadResult(t, name)
+	}
+	for name, r := range results {
 		if err := schema.Validate(renderSARIF(t, r)); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
