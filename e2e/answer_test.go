@@ -26,8 +26,8 @@ func TestAnswer_EveryFixture(t *testing.T) {
 	fixtures, checkedWarnings := fixtureLogs(t), 0
 	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
 		t.Run(name, func(t *testing.T) {
-			r, _ := diagnoseDir(t, filepath.Dir(fixtures[name][0]))
-			answer := string(mustRun(t, nil, fixtures[name]))
+			dir := filepath.Dir(fixtures[name][0])
+			r, answer := diagnoseFixture(t, dir), analyzeOnce(t, dir).answer
 			findings := summary.Findings(r)
 			_, table, _ := strings.Cut(answer, "\n\nMembers") // it displaces neither evidence nor steps
 			table, _, _ = strings.Cut(table, "\n\n")

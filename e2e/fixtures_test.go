@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -30,22 +31,16 @@ type expectation struct {
 	} `json:"cite"` // lines that must be in the root cause's evidence
 }
 
+// TestFixtures compares the diagnosis of each fixture with its expect.json. $ZLOG_CORPUS adds a directory that has the
+// same layout as testdata/logs.
 func TestFixtures(t *testing.T) {
 	t.Parallel()
 	checkFixtures(t, filepath.Join("testdata", "logs"), 12)
-}
-
-// TestCorpus checks the fixtures in $ZLOG_CORPUS, which has the same layout as testdata/logs.
-func TestCorpus(t *testing.T) {
-	t.Parallel()
-	corpus := os.Getenv("ZLOG_CORPUS")
-	if corpus == "" {
-		t.Skip("ZLOG_CORPUS is not set")
+	if corpus := os.Getenv("ZLOG_CORPUS"); corpus != "" {
+		checkFixtures(t, corpus, 1)
 	}
-	checkFixtures(t, corpus, 1)
 }
 
-// checkFixtures diagnoses every fixture in a directory and compares the result with its expect.json.
 func checkFixtures(t *testing.T, root string, minFixtures int) {
 	found, err := filepath.Glob(filepath.Join(root, "*", "expect.json"))
 	if err != nil || len(found) < minFixtures {
@@ -75,6 +70,9 @@ func checkFixtures(t *testing.T, root string, minFixtures int) {
 // diagnoseDir returns the report and exit status for the .log files in a directory.
 func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 	t.Helper()
+	if isFixture(dir) {
+		return diagnoseFixture(t, dir), analyzeOnce(t, dir).code
+	}
 	logs := logsIn(t, dir)
 	var out, errs bytes.Buffer
 	code := cmd.Main(append([]string{"diagnose", "-o", "json"}, logs...), strings.NewReader(""), &out, &errs, defaultRules)
@@ -85,21 +83,45 @@ func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 	return r, code
 }
 
-// fixtureReports maps a directory to a function that runs zlog on its logs once, and returns the output.
-var fixtureReports sync.Map
+// isFixture reports whether a path is part of the project's test data, which no test changes.
+func isFixture(path string) bool {
+	return strings.HasPrefix(strings.TrimPrefix(filepath.ToSlash(path), "e2e/"), "testdata/")
+}
 
-// diagnoseFixture returns a copy of the report for a fixture's logs. The tests share one analysis of each fixture.
-func diagnoseFixture(t *testing.T, dir string) *diagnosis.Result {
+// A fixtureRun is the output of one analysis, which the tests share.
+type fixtureRun struct {
+	once           sync.Once
+	code           int
+	answer, errOut string
+	report         []byte // in JSON
+}
+
+// fixtureRuns maps a command line to its *fixtureRun.
+var fixtureRuns sync.Map
+
+// notRedactedNotice matches what zlog says about a report that it writes to a file.
+var notRedactedNotice = regexp.MustCompile(`.*report\.json is not redacted.*\n`)
+
+// analyzeOnce returns zlog's default answer and report for a fixture. Only the first call runs zlog.
+func analyzeOnce(t *testing.T, args ...string) *fixtureRun {
 	t.Helper()
-	args := append([]string{"diagnose", "--no-ignore", "-o", "json"}, logsIn(t, dir)...)
-	run, _ := fixtureReports.LoadOrStore(dir, sync.OnceValues(func() (out, errOut string) {
-		_, out, errOut = runZlog(t, "", args...)
-		return out, errOut
-	}))
-	out, errOut := run.(func() (string, string))()
-	r := &diagnosis.Result{}
-	if err := json.Unmarshal([]byte(out), r); err != nil {
-		t.Fatalf("%s: %v, stderr: %s", dir, err, errOut)
+	stored, _ := fixtureRuns.LoadOrStore(strings.Join(args, "\x00"), &fixtureRun{})
+	run := stored.(*fixtureRun)
+	run.once.Do(func() {
+		file := filepath.Join(t.TempDir(), "report.json")
+		run.code, run.answer, run.errOut = runZlog(t, "", append([]string{"-o", "text", "-o", file}, args...)...)
+		run.errOut = notRedactedNotice.ReplaceAllString(run.errOut, "")
+		run.report, _ = os.ReadFile(file) // if it is missing, every caller reports errOut
+	})
+	return run
+}
+
+// diagnoseFixture returns a copy of the report for a fixture.
+func diagnoseFixture(t *testing.T, path string) *diagnosis.Result {
+	t.Helper()
+	run, r := analyzeOnce(t, path), &diagnosis.Result{}
+	if err := json.Unmarshal(run.report, r); err != nil {
+		t.Fatalf("%s: %v, stderr: %s", path, err, run.errOut)
 	}
 	return r
 }

@@ -16,6 +16,9 @@ import (
 // diagnoseJSON returns the report for the given paths, or for stdin if there are none.
 func diagnoseJSON(t *testing.T, stdin string, paths ...string) *diagnosis.Result {
 	t.Helper()
+	if len(paths) == 1 && isFixture(paths[0]) {
+		return diagnoseFixture(t, paths[0])
+	}
 	code, out, errs := runZlog(t, stdin, append([]string{"diagnose", "--no-ignore", "-o", "json"}, paths...)...)
 	r := &diagnosis.Result{}
 	if err := json.Unmarshal([]byte(out), r); err != nil {
