@@ -22,9 +22,23 @@ func TestAnswers_Golden(t *testing.T) {
 	for _, dir := range slices.Sorted(maps.Keys(fixtures)) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
 			t.Parallel()
-			_, answer, errOut := runZlog(t, "", fixtures[dir]...)
-			checkGolden(t, filepath.Join(dir, answerFile), answer+errOut)
+			run := analyzeOnce(t, fixtures[dir]...)
+			checkGolden(t, filepath.Join(dir, answerFile), run.answer+run.errOut)
 		})
+	}
+}
+
+// Rewriting the golden files must not leave one of these findings without an answer to read.
+func TestFixtures_FrequentFindingsLead(t *testing.T) {
+	t.Parallel()
+	dirs, _ := filepath.Glob("testdata/frequent/*")
+	if len(dirs) == 0 {
+		t.Fatal("no fixtures")
+	}
+	for _, dir := range dirs {
+		if r := diagnoseFixture(t, dir); len(r.Diagnoses) == 0 || r.Diagnoses[0].ID != filepath.Base(dir) {
+			t.Errorf("%s is not named after its first finding: %s", dir, describeDecision(r))
+		}
 	}
 }
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// The README's example must show the command's actual output.
-func TestReadme_ShowsActualOutput(t *testing.T) {
+// The README's example must show the command's actual output. The golden file also has the lines that it omits.
+func TestReadme_ShowsGoldenAnswer(t *testing.T) {
 	t.Parallel()
 	example := regexp.MustCompile("(?s)echo '([^']+)' \\| ./zlog diagnose\n.*?```text\n(.*?)```\n")
 	m := example.FindStringSubmatch(readText(t, "README.md"))
@@ -15,7 +15,9 @@ func TestReadme_ShowsActualOutput(t *testing.T) {
 		t.Fatal("the README shows no command with its output")
 	}
 	shown := regexp.MustCompile("(?s)^" + strings.ReplaceAll(regexp.QuoteMeta(m[2]), "  …\n", ".*") + "$")
-	if code, out, errOut := runZlog(t, m[1]+"\n", "diagnose"); code != 1 || errOut != "" || !shown.MatchString(out) {
+	code, out, errOut := runZlog(t, m[1]+"\n", "diagnose")
+	checkGolden(t, "e2e/testdata/readme.golden", out)
+	if code != 1 || errOut != "" || !shown.MatchString(out) {
 		t.Errorf("the README does not show this answer; exit %d\n%s%s", code, out, errOut)
 	}
 }
