@@ -12,6 +12,7 @@ import (
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/decide/judge"
+	"zlog/parser/format"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -58,6 +59,9 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 		c := newCandidate(s, finding.Signature, id)
 		canBeHarmless := s.Rules.CanBeHarmless(id) // any other signature is reported anyway
 		c.FailedCommand = slices.ContainsFunc(s.Of(id), func(m *event.Match) bool {
+			if _, isReply := format.CommandReply.CutHeader(m.Text); isReply {
+				return true
+			}
 			return rules.HasErrorPrefix(m.Text) &&
 				(endsCommand(s, m) || canBeHarmless && endsInput(s, m) && best[m.Position()].ID == id)
 		})
