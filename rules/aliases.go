@@ -80,6 +80,7 @@ func (s *Set) resolveAliases() {
 		}
 	}
 	for _, sig := range s.byID {
+		now(&sig.Despite)
 		if sig.Retried != nil {
 			now(&sig.Retried.Success)
 		}

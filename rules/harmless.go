@@ -39,8 +39,13 @@ func (s *Set) HarmlessConditions(sig *Signature) []HarmlessCondition {
 	return sig.Harmless
 }
 
-// checkHarmless checks that the signatures and captures named by harmless and retried exist.
+// checkHarmless checks that the signatures and captures named by harmless, retried and despite exist.
 func (c *checker) checkHarmless(sig *Signature) {
+	for _, id := range sig.Despite {
+		if c.set.byID[id] == nil {
+			c.fail(sig.pos, sig.ID, "despite: unknown signature %q%s", id, didYouMean(id, c.set.byID))
+		}
+	}
 	if r := sig.Retried; r != nil {
 		c.checkRetry(sig, r)
 	}

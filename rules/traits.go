@@ -47,6 +47,13 @@ func (s *Set) Successes(sig *Signature) []string {
 	return ids
 }
 
+// IsFollowedBySuccess reports whether a program carries on after a failure of sig, and logs a success all the same.
+func (s *Set) IsFollowedBySuccess(sig *Signature) bool {
+	return slices.ContainsFunc(s.Successes(sig), func(id string) bool {
+		return s.byID[id] != nil && slices.Contains(s.byID[id].Despite, sig.ID)
+	})
+}
+
 func (s *Set) findUsages() map[string]usage {
 	all := map[string]usage{}
 	add := func(more usage, lists ...[]string) {

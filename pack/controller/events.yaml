@@ -239,7 +239,7 @@ signatures:
       - 'unable to create service bus client: %s' # controller/events/servicebus_logger.go, from 1.7.0
       - 'error creating service bus sender: %s' # controller/events/servicebus_logger.go, from 1.7.0
       - 'service bus connection failed after exponential backoff: %s' # controller/events/servicebus_logger.go, from 1.7.0
-    retried: {limit: 10m, once: true}
+    retried: {limit: 10m, once: true, success: [events-sender-created]}
     meaning: >-
       The controller retries indefinitely, backing off from 1 second to 5 minutes, and drops events once its small
       buffer fills. The `unable to dial amqp server` message can expose the broker's username and password in plain text.

@@ -10,7 +10,7 @@ recipes:
   - id: expiring-router-certificate
     title: A router's certificate renewal is overdue
     steps:
-      - do: "Restart the router with `--extend` while it can reach the controller, because its automatic renewal is overdue."
+      - do: "Search the router's and the controllers' logs for `extend`, to find out why the automatic renewal is overdue."
 
   - id: expiring-ca-certificate
     title: A CA certificate expires soon

@@ -1,5 +1,8 @@
 # Messages that show that an operation succeeded, and so end an incident. Those that capture `connection-type` also
 # set the state of a connection; see connection-state.yaml.
+#
+# Only the texts with `level: info` are read from logs. The others are there for `zlog explain`, and some prove less.
+# Before you give a text a level, check in the source that no failure leads to it, or list that failure in `despite`.
 version: 1
 
 signatures:
@@ -40,6 +43,7 @@ signatures:
       instance: endpoint
     meaning: >-
       The control channel is up, which resolves any earlier `unable to connect controller` errors for that controller.
+      The startup check is an exception: it passes if the router has been connected at any time since it started.
 
   - id: router-got-logins
     title: Router finished synchronizing API sessions
@@ -63,10 +67,11 @@ signatures:
       - {text: finished processing full router data model state, level: info, quote: data-model-loaded} # router/state/dataState.go, from 1.2.0
       - received full router data model state # router/state/dataState.go, from 0.32.0-alpha-1
       - subscribed to new controller for router data model changes # router/state/manager.go, from 1.3.0
+    despite: [token-key-unreadable]
     capture: [ctrlId, index, renew]
     meaning: >-
-      The router has received its data model, or renewed its subscription, which it does every 5 minutes. `index`
-      should be nearly the same on all routers.
+      The router has received its data model, or asked to renew its subscription, which it does every 5 minutes without
+      waiting for a response. `index` should be nearly the same on all routers.
 
   - id: router-data-model-cache-read
     title: Router looked for its cached data model
@@ -85,19 +90,16 @@ signatures:
 
   - id: router-certificate-renewed
     aliases: [story-router-certificate-renewed]
-    title: Router certificate renewal completed or scheduled
+    title: Router certificate renewal completed
     category: routers
     severity: info
     program: router
     operation: renew a certificate
     texts:
       - {text: enrollment extension done, level: info, quote: router-renewed} # router/state/extendEnrollmentCerts.go
-      - waiting %s to renew certificates # router/state/certchecker.go
+    despite: [router-new-certificate-not-in-use]
     capture: [newFingerprint]
-    meaning: >-
-      `{quote:router-renewed}` means that the new certificate is in use, unless an error directly precedes it.
-      `waiting …` gives the time until the next renewal, a week before expiry. It is `0s` within that week or with
-      `--extend`, which the Linux package passes.
+    meaning: The new certificate is in use, unless an error directly precedes this message.
 
   - id: router-enrolled
     aliases: [story-router-enrolled]
@@ -140,7 +142,8 @@ signatures:
       instance: [linkId, newLinkId]
     meaning: >-
       The link to the router in `dest`, `destId` or `routerId` is up, which resolves any earlier `error dialing link`
-      for it. The controller can route over the link once notified.
+      for it. The controller can route over the link once notified. A link can still fail after its router has been
+      verified, and a notification is also logged if it could not be sent.
     samples:
       match:
         - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
@@ -183,8 +186,21 @@ signatures:
     operation: write events
     texts:
       - {text: 'connected to amqp server at: %s', level: info} # controller/events/amqp_logger.go
+    meaning: Events are being published to AMQP.
+
+  - id: events-sender-created
+    title: Controller prepared to send events to Service Bus
+    category: controllers
+    severity: info
+    program: controller
+    operation: write events
+    texts:
       - {text: 'connected to service bus %s', level: info} # controller/events/servicebus_logger.go
-    meaning: Events are being published to AMQP or Service Bus.
+    meaning: >-
+      The connection string is well formed. This does not show that events arrive, because the controller also logs it
+      after each connection error.
+    samples:
+      match: ['{"level":"info","msg":"connected to service bus topic: audit","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: client-reached-controller
     aliases: [story-logged-in, connection-authenticated]

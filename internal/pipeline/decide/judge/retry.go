@@ -16,8 +16,9 @@ import (
 // A retryPolicy says how the failed attempts of one signature are retried, and which lines show that they succeeded.
 type retryPolicy struct {
 	health.Policy
-	subject []string // the captures that name the peer or the service of an attempt
-	success []string // the IDs of the signatures that show a success
+	subject   []string // the captures that name the peer or the service of an attempt
+	success   []string // the IDs of the signatures that show a success
+	carriesOn bool     // a failed attempt logs a success too
 
 	// See health.Retries.
 	sustained []health.Outage
@@ -28,7 +29,7 @@ type retryPolicy struct {
 // newRetryPolicy returns how the failures of sig are retried, or nil if they are not. The "lasts", "recovers" and
 // "times" keys in the rule's "harmless" section take precedence over its "retried" section.
 func newRetryPolicy(s *rules.Set, sig *rules.Signature) *retryPolicy {
-	p := &retryPolicy{}
+	p := &retryPolicy{carriesOn: s.IsFollowedBySuccess(sig)}
 	p.OnDemand = s.IsOnDemand(sig.Operation)
 	p.Granted = sig.Layer == rules.BindLayer
 	if a := s.Operation(sig.Operation); a != nil {
@@ -120,6 +121,9 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		successes := j.successTimes(p, lines)
 		if p.Once && p.IsAPI {
 			successes = j.withoutEarlySuccesses(p.success, successes, lines)
+		}
+		if p.carriesOn {
+			successes = withoutFalseSuccesses(successes, lines)
 		}
 		r.Subjects = append(r.Subjects, health.Subject{Name: name, Lines: lines, Successes: successes})
 	}

@@ -73,6 +73,14 @@ func (j *judge) withoutEarlySuccesses(signatures []string, successes []time.Time
 	})
 }
 
+// withoutFalseSuccesses removes the successes that belong to the same attempt as one of some sorted failures. A router
+// logs "enrollment extension done" directly after "could not reload extended certificates".
+func withoutFalseSuccesses(successes []time.Time, failures []*event.Match) []time.Time {
+	return slices.DeleteFunc(slices.Clone(successes), func(at time.Time) bool {
+		return recursWithin(failures, at.Add(-event.Simultaneous), event.Simultaneous)
+	})
+}
+
 // linesByTime yields the time in nanoseconds and the position of the first and the last line that m stands for.
 func linesByTime(m *event.Match) iter.Seq2[int64, event.Position] {
 	return func(yield func(int64, event.Position) bool) {

@@ -154,7 +154,11 @@ func (j *judge) addFatal(p *problems, sig *rules.Signature, ms []*event.Match) {
 		isObservable = len(successes) > 0
 		successes = j.withoutEarlySuccesses(op.Success, successes, ms)
 	}
-	if j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
+	carriesOn := j.Rules.IsFollowedBySuccess(sig)
+	if carriesOn {
+		successes = withoutFalseSuccesses(successes, ms)
+	}
+	if carriesOn || j.Rules.EndsWithProcess(sig) || j.precedesCrash(ms[len(ms)-1]) {
 		successes = slices.Concat(successes, j.goodStartsBetween(ms))
 		slices.SortFunc(successes, time.Time.Compare)
 	}
