@@ -344,10 +344,10 @@ diagnoses:
       - name: log ends after startup
         confidence: possible
         headline: '{node|The tunneler} may have failed to load its identity'
-        summary: 'The tunneler found {wait.file|its identity file}, but the log ends before it is loaded.'
+        summary: 'The tunneler found {wait.file,wait.name|its identity file}, but the log ends before it is loaded.'
         blame: [node]
         steps:
-          - {see: identity-awaited, at: node, as: wait}
+          - {see: [identity-awaited, identity-file-found], at: node, as: wait}
           - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
           - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}

@@ -22,6 +22,7 @@ import (
 	"zlog/internal/model/dial"
 	"zlog/internal/model/history"
 	"zlog/internal/model/views"
+	"zlog/internal/pipeline/decide/assess"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/parser"
 	"zlog/rules"
@@ -71,6 +72,7 @@ type Outcome struct {
 	// Survey returns when each type of message appeared on a node.
 	Survey func(node string) *survey.Node
 
+	hidden assess.Hidden
 	record *record.Store
 	scopes []*finding.Scope
 	whole  *finding.Scope // all clusters together

@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/base/panics"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/input/evidence"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/decide"
@@ -48,7 +49,7 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 		res.Wanted = history.Coverage.WantedInputs()
 		missingLogs = history.Coverage.MissingLogLimitations()
 	})
-	decide.Run(decide.Input{
+	out.hidden = decide.Run(decide.Input{
 		Clusters: clusters, Whole: whole, Evidence: sess.evidence, Selected: filter.selects, Client: filter.client,
 		Complete: func(_ *diagnosis.Result, report *evidence.Report) {
 			sections.Wait()
@@ -65,9 +66,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 			sess.addSourcesAndLimitations(out, missingLogs)
 		},
 	}, res)
-	foundNothing := res.Reason == diagnosis.NothingFound || res.Reason == diagnosis.EndsFailing
-	if foundNothing && res.Filters.LeftOut+res.Hidden.Diagnoses == 0 {
-		res.Disconnected = out.Views.Disconnected()
+	if res.Reason == diagnosis.NothingFound || res.Reason == diagnosis.EndsFailing {
+		res.Disconnected = slices.DeleteFunc(out.Views.Disconnected(), out.hidden.ExcusesLoss)
 	}
 	res.Stopped = history.Stopped(a.Node)
 	res.RestoreLineNumbers()
@@ -82,12 +82,14 @@ func (o *Outcome) FillCollectedValues() {
 	collected.Fill()
 }
 
-// withoutExcluded removes the crashes of the nodes whose problems the user has all accepted or filtered out. found are
-// the findings before the filters, and kept those that remain.
+// withoutExcluded removes each crash if the user has accepted or filtered out all that its node logged at the time.
+// found are the findings before the filters, and kept those that remain.
 func withoutExcluded(crashes []diagnosis.Crash, found, kept []diagnosis.Diagnosis) []diagnosis.Crash {
 	return slices.DeleteFunc(crashes, func(crash diagnosis.Crash) bool {
 		isProblemOfNode := func(d diagnosis.Diagnosis) bool {
-			return d.Severity != diagnosis.Info && slices.Contains(d.Nodes, crash.Node)
+			isEarlier := !d.Last.IsZero() && crash.At.Sub(d.Last.Time) > event.Nearby
+			isLater := !crash.Untimed && d.First.Sub(crash.At.Time) > event.Nearby
+			return d.Severity != diagnosis.Info && slices.Contains(d.Nodes, crash.Node) && !isEarlier && !isLater
 		}
 		return slices.ContainsFunc(found, isProblemOfNode) && !slices.ContainsFunc(kept, isProblemOfNode)
 	})

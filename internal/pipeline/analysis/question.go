@@ -19,8 +19,7 @@ const maxQuestionMessages = 20
 func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 	r, a := out.Result, sess.analyzer
 	isOpen := r.Verdict == diagnosis.NotAssessable && len(r.Diagnoses)+len(r.Inconclusive) == 0 && !out.ReadFailed
-	isFiltered := !sess.from.IsZero() || !sess.to.IsZero() || a.Node != "" || len(a.Only)+len(a.Skip) > 0 ||
-		r.Filters.LeftOut+r.Hidden.Diagnoses > 0
+	isFiltered := !sess.from.IsZero() || !sess.to.IsZero() || a.Node != "" || len(a.Only)+len(a.Skip) > 0
 	if !isOpen || isFiltered || rec.overflow {
 		return
 	}
@@ -28,6 +27,9 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 	if !isQuestion(events, r) {
 		return
 	}
+	events = slices.DeleteFunc(slices.Clone(events), func(e event.Event) bool {
+		return out.hidden.HasLine(event.Position{Source: e.Source, Line: e.Line})
+	})
 	var known []describe.Message
 	for i := range events {
 		e := &events[i]
@@ -40,7 +42,7 @@ func (sess *Session) answerQuestion(rec *smallInputRecorder, out *Outcome) {
 			known = append(known, m)
 		}
 	}
-	if 2*len(known) >= len(events) { // any prose has a line that resembles some message
+	if len(known) > 0 && 2*len(known) >= len(events) { // any prose has a line that resembles some message
 		best := slices.MaxFunc(known, func(a, b describe.Message) int { return int(a.Rank() - b.Rank()) })
 		r.Inconclusive = []diagnosis.Diagnosis{plan.Message(a.Rules, describe.Interpreted(best), best.Meaning)}
 	}

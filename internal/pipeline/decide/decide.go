@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/panics"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -45,8 +46,9 @@ type Input struct {
 	Client *diagnosis.Subject
 }
 
-// Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages.
-func Run(in Input, r *diagnosis.Result) {
+// Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages. It returns
+// the problems that the user's filters removed.
+func Run(in Input, r *diagnosis.Result) assess.Hidden {
 	var doubts []*finding.Judged
 	var undecided []diagnosis.Unassessed
 	listed := make([][]*finding.Candidate, len(in.Clusters))
@@ -97,12 +99,34 @@ func Run(in Input, r *diagnosis.Result) {
 	summary.Wait()
 	r.Interruptions = interruptions
 	r.NotAssessable = mergeUndecided(undecided)
+	unfiltered := slices.Clone(r.Diagnoses)
 	in.Complete(r, report)
 
+	hidden := findHidden(unfiltered, r.Diagnoses, found)
 	for i := range open {
+		open[i].Hidden = hidden
 		in.addDoubts(&open[i], r, doubts)
 	}
 	assess.Run(r, open, in.firstUnknown(r, linked.All))
+	return hidden
+}
+
+// findHidden returns the findings in all that are not shown. found has their lines.
+func findHidden(all, shown []diagnosis.Diagnosis, found []*finding.Linked) (hidden assess.Hidden) {
+	type key struct{ cluster, subject, id string }
+	removed := map[key]*diagnosis.Diagnosis{}
+	for i := range all {
+		removed[key{all[i].Cluster, all[i].Subject, all[i].ID}] = &all[i]
+	}
+	for i := range shown {
+		delete(removed, key{shown[i].Cluster, shown[i].Subject, shown[i].ID})
+	}
+	for _, c := range found {
+		if d := removed[key{c.Scope.Cluster, c.Scope.Subject, c.ID}]; d != nil {
+			hidden.Add(d, c.AllLines())
+		}
+	}
+	return hidden
 }
 
 // addDoubts describes the doubts of one cluster, except those that the user has accepted or excluded.
@@ -115,7 +139,11 @@ func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*fin
 		}
 		return plan.Alone(describe.One(c, r.Nodes), r.Nodes), true
 	}
+	isExcused := func(m *event.Match) bool { return open.Hidden.Excuses(open.Scope, m) }
 	for _, doubt := range doubts {
+		if generic.Every(doubt.Lines, isExcused) {
+			continue
+		}
 		if d, ok := describeDoubt(doubt); ok {
 			open.Doubts = append(open.Doubts, d)
 		}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
@@ -23,6 +24,7 @@ type Open struct {
 	Unsettled []health.Outage    // episodes that are no outage, and may not have ended
 	Bursts    []health.Outage    // the interruptions outside routine events, in order
 	Client    *diagnosis.Subject // if set, only its dials count
+	Hidden    Hidden
 	// Describe describes some lines of one signature, unless the user has accepted or excluded them.
 	Describe func([]*event.Match) (diagnosis.Diagnosis, bool)
 }
@@ -146,19 +148,17 @@ func inputReason(r *diagnosis.Result) diagnosis.Reason {
 	return ""
 }
 
-// addOpenQuestions adds to a result without problems what its logs leave open. Findings that the user has accepted or
-// excluded still account for their lines.
+// addOpenQuestions adds to a result without problems what its logs leave open.
 func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 	reason := inputReason(r)
 	if reason == diagnosis.ProblemFound {
 		return
 	}
-	if reason != diagnosis.Unreadable && reason != diagnosis.EmptyRange && r.Filters.LeftOut+r.Hidden.Diagnoses == 0 {
+	if reason != diagnosis.Unreadable && reason != diagnosis.EmptyRange {
 		for _, c := range clusters {
 			r.Inconclusive = append(r.Inconclusive, c.Doubts...)
 		}
-		lacksContext := r.Excerpt != nil && (r.Excerpt.Filtered || len(r.Unrecognized) > 0)
-		if len(r.Inconclusive) > 0 || lacksContext {
+		if len(r.Inconclusive) > 0 || lacksContext(r, clusters) {
 			r.NotAssessable = append(r.NotAssessable, diagnosis.Unassessed{
 				ID:     diagnosis.ShortExcerpt,
 				Reason: "the excerpt does not show whether its warnings and errors are harmless",
@@ -171,10 +171,36 @@ func addOpenQuestions(r *diagnosis.Result, clusters []Open) {
 	}
 }
 
+// lacksContext reports whether r is about an excerpt with unknown messages, or with nothing but warnings and errors.
+// Lines that the user has accepted or excluded need no context.
+func lacksContext(r *diagnosis.Result, clusters []Open) bool {
+	if r.Excerpt == nil {
+		return false
+	}
+	if len(r.Unrecognized) > 0 {
+		return true
+	}
+	return r.Excerpt.Filtered && !isAllExcused(clusters)
+}
+
+// isAllExcused reports whether the logs have known lines, and hidden problems account for them all.
+func isAllExcused(clusters []Open) bool {
+	hasLines := false
+	for _, c := range clusters {
+		if !generic.Every(c.Scope.Matches, c.isExcused) {
+			return false
+		}
+		hasLines = hasLines || len(c.Scope.Matches) > 0
+	}
+	return hasLines
+}
+
+func (c *Open) isExcused(m *event.Match) bool { return c.Hidden.Excuses(c.Scope, m) }
+
 // restrict returns the part of r that concerns one cluster. Limitations of the whole input concern every cluster.
 func restrict(r *diagnosis.Result, s *finding.Scope) *diagnosis.Result {
 	own := &diagnosis.Result{
-		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters, Hidden: r.Hidden,
+		Sources: s.Sources, Excerpt: s.Excerpt, Filters: r.Filters,
 		NotAssessable: slices.Clip(r.NotAssessable),
 	}
 	for _, d := range r.Diagnoses {

@@ -19,8 +19,9 @@ func readableLog() []diagnosis.Source {
 }
 
 func scope(cluster, node string) *finding.Scope {
-	logs := solve.NewLogs(&rules.Set{}, solve.Input{Nodes: []diagnosis.Node{{Name: node}}})
-	return &finding.Scope{Cluster: cluster, Sources: readableLog(), Logs: logs}
+	s := finding.NewScope(&rules.Set{}, solve.Input{Nodes: []diagnosis.Node{{Name: node}}})
+	s.Cluster, s.Sources = cluster, readableLog()
+	return s
 }
 
 func unchanged(*result) {}
@@ -37,6 +38,10 @@ func found(severity diagnosis.Severity, cluster string, nodes ...string) func(*r
 
 func unrecognized(level string, nodes ...string) func(*result) {
 	return func(r *result) { r.Unrecognized = []diagnosis.Unknown{{Level: level, Nodes: nodes}} }
+}
+
+func crashed(node string) func(*result) {
+	return func(r *result) { r.Crashes = []diagnosis.Crash{{Node: node}} }
 }
 
 func TestRun_Reason(t *testing.T) {
@@ -64,6 +69,10 @@ func TestRun_Reason(t *testing.T) {
 		{"mixed lines", limited(diagnosis.LinesMixed), diagnosis.Incomplete},
 		{"an unobserved period", limited(diagnosis.Unobserved), diagnosis.Incomplete},
 		{"a skipped file", limited(diagnosis.NotChecked), diagnosis.FilesSkipped},
+		{"a crash", crashed("c1"), diagnosis.NodeCrashed},
+		{"a log without records", func(r *result) {
+			r.Sources = []diagnosis.Source{{Format: "json"}, {Format: diagnosis.FormatPlainText, Lines: 9, Events: 9}}
+		}, diagnosis.TooShort},
 		{"duplicates hide nothing", limited(diagnosis.LinesDuplicated), diagnosis.NothingFound},
 		{"an unknown error", unrecognized("error"), diagnosis.UnknownErrors},
 		{"an unknown warning", unrecognized("warning"), diagnosis.NothingFound},
@@ -92,6 +101,10 @@ func TestRun_Clusters(t *testing.T) {
 		{"a finding stays in its cluster", found(diagnosis.Error, "east", "w1"), readableLog(), "problem-found problem healthy"},
 		{"without a cluster it follows its nodes", found(diagnosis.Error, "", "w1"), readableLog(), "problem-found healthy problem"},
 		{"so does an unknown error", unrecognized("error", "e1"), readableLog(), "unknown-errors not-assessable healthy"},
+		{"and an unexplained message", func(r *result) {
+			r.Signatures = []diagnosis.Signature{{Severity: diagnosis.Error, Disposition: diagnosis.Unexplained, Nodes: []string{"e1"}}}
+		}, readableLog(), "unknown-errors not-assessable healthy"},
+		{"and a crash", crashed("w1"), readableLog(), string(diagnosis.NodeCrashed) + " healthy not-assessable"},
 		{"a limitation concerns all", limited(diagnosis.LinesMixed), readableLog(), "incomplete not-assessable not-assessable"},
 	} {
 		r, west := &result{Sources: readableLog()}, scope("west", "w1")
@@ -116,8 +129,7 @@ func TestRun_OpenQuestions(t *testing.T) {
 		{"a problem leaves nothing open", found(diagnosis.Error, ""), diagnosis.Error, ""},
 		{"unreadable input has no doubts", func(r *result) { r.Sources[0].Error = "EOF" }, diagnosis.Error, "unknown blind"},
 		{"nor has an empty range", func(r *result) { r.Filters.Empty = true }, diagnosis.Error, "unknown blind"},
-		{"an excluded finding accounts for its lines", func(r *result) { r.Filters.LeftOut = 1 }, diagnosis.Error, "blind"},
-		{"so does an accepted one", func(r *result) { r.Hidden.Diagnoses = 1 }, diagnosis.Error, "blind"},
+		{"a hidden finding settles no other doubt", func(r *result) { r.Filters.LeftOut = 1 }, diagnosis.Error, "unknown doubt short-excerpt blind"},
 	} {
 		r, s := &result{Sources: readableLog()}, scope("", "c1")
 		s.Blind = []diagnosis.Unassessed{{ID: "blind"}}
@@ -132,6 +144,32 @@ func TestRun_OpenQuestions(t *testing.T) {
 		}
 		if got := strings.Join(ids, " "); got != tc.want {
 			t.Errorf("%s: got %q, want %q", tc.name, got, tc.want)
+		}
+	}
+}
+
+// The log ends at minute 60.
+func TestRun_UnknownMessages(t *testing.T) {
+	for _, tc := range []struct {
+		name, level, because string
+		count                int
+		first, last          float64
+		want                 diagnosis.Disposition
+	}{
+		{"an old error", "error", "", 1, 1, 1, diagnosis.Unexplained},
+		{"a known reason, and it has stopped", "error", "timeout", 1, 45, 45, diagnosis.Isolated},
+		{"too recent to have stopped", "error", "timeout", 1, 46, 46, diagnosis.Unexplained},
+		{"a warning that keeps coming", "warning", "", 10, 1, 60, diagnosis.Unexplained},
+		{"too few", "warning", "", 9, 1, 60, diagnosis.Isolated},
+		{"one burst", "warning", "", 10, 59.5, 60, diagnosis.Isolated},
+		{"it has stopped", "warning", "", 10, 1, 45, diagnosis.Isolated},
+	} {
+		r := &result{Sources: readableLog(), Unrecognized: []diagnosis.Unknown{
+			{Level: tc.level, Because: tc.because, Count: tc.count, First: stamp(tc.first), Last: stamp(tc.last)},
+		}}
+		r.Sources[0].Last = stamp(60)
+		if Run(r, nil, nil); r.Unrecognized[0].Disposition != tc.want {
+			t.Errorf("%s: got %s, want %s", tc.name, r.Unrecognized[0].Disposition, tc.want)
 		}
 	}
 }

@@ -20,19 +20,15 @@ const minAttempts = 3
 
 // addFinalState adds to a result that would be healthy what still fails at the end of its logs, and its short outages.
 // If all incidents are over, it adds only the services that still fail.
-// Findings that the user has accepted or excluded still account for their failures.
 func addFinalState(r *diagnosis.Result, clusters []Open) {
 	reason := Reason(r)
 	foundNothing := reason == diagnosis.NothingFound || reason == diagnosis.FilesSkipped
 	current, earlier := r.Incidents()
 	isAllOver := len(current) == 0 && len(earlier) > 0
-	if !foundNothing && !isAllOver || r.Filters.LeftOut+r.Hidden.Diagnoses > 0 {
+	if !foundNothing && !isAllOver {
 		return
 	}
 	for _, c := range clusters {
-		if c.Scope.History == nil {
-			continue
-		}
 		dials := c.Scope.Dials.Select(c.Client, time.Time{})
 		tallies, failedDials := c.failingServices(dials)
 		if isAllOver {
@@ -91,6 +87,9 @@ func (c *Open) failingServices(dials *dial.Network) (tallies []diagnosis.DialTal
 		if p.Last.After(p.Failures.Last.Time) { // the last dial succeeded
 			continue
 		}
+		if c.Hidden.excusesDials(p.Failures) {
+			continue
+		}
 		subject := status.Service{Name: service}
 		if c.Client != nil {
 			subject.Clients = []string{c.Client.Name}
@@ -130,6 +129,9 @@ func (c *Open) openFailures(failedDials []*event.Match) (all [][]*event.Match) {
 			bySignature[m.Signature] = append(bySignature[m.Signature], m)
 			counts[m.Signature] = counts[m.Signature] || isSoleEvidence
 		}
+	}
+	for id, lines := range groupBySignature(slices.DeleteFunc(c.failedStarts(), c.isExcused)) {
+		bySignature[id], counts[id] = lines, true
 	}
 	for _, m := range c.errorsAt(failedDials) {
 		if counts[m.Signature] = true; bySignature[m.Signature] == nil {
@@ -198,7 +200,7 @@ func (c *Open) isOpen(e health.Outage) bool {
 		return false
 	}
 	last := slices.MaxFunc(e.Lines, func(a, b *event.Match) int { return a.LastAt.Compare(b.LastAt) })
-	if !c.reachesEnd(last) {
+	if !c.reachesEnd(last) || c.isExcused(last) {
 		return false
 	}
 	hist, peer := c.Scope.History, c.Scope.Peer(last)

@@ -36,10 +36,7 @@ func (c *Open) shortOutages(dials *dial.Network) (all []diagnosis.ShortOutage) {
 // closestToCause returns those of some lines whose signature says most about their cause. It passes over a message
 // that did not repeat, which may be a coincidence.
 func (c *Open) closestToCause(lines []*event.Match) []*event.Match {
-	bySignature := map[string][]*event.Match{}
-	for _, m := range slices.SortedStableFunc(slices.Values(lines), event.ByTime) {
-		bySignature[m.Signature] = append(bySignature[m.Signature], m)
-	}
+	bySignature := groupBySignature(lines)
 	var repeated [][]*event.Match
 	for _, id := range textutil.SortedKeys(bySignature) {
 		if own := bySignature[id]; c.Scope.Rules.Signature(id) != nil && len(health.Attempts(own)) >= minAttempts {
@@ -50,4 +47,13 @@ func (c *Open) closestToCause(lines []*event.Match) []*event.Match {
 		return nil
 	}
 	return slices.MinFunc(repeated, c.byDistanceFromCause)
+}
+
+// groupBySignature returns the lines of each signature, in order of time.
+func groupBySignature(lines []*event.Match) map[string][]*event.Match {
+	groups := map[string][]*event.Match{}
+	for _, m := range slices.SortedStableFunc(slices.Values(lines), event.ByTime) {
+		groups[m.Signature] = append(groups[m.Signature], m)
+	}
+	return groups
 }

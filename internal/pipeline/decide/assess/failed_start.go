@@ -1,0 +1,58 @@
+package assess
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/health"
+	"zlog/internal/model/nodes"
+	"zlog/rules"
+)
+
+// failedStarts returns the failures of the routers and clients that no controller has accepted since they started. One
+// attempt is enough, and no restart excuses it, because nothing shows that the new process can work at all.
+func (c *Open) failedStarts() (lines []*event.Match) {
+	for _, n := range c.Scope.History.Nodes {
+		if !c.awaitsController(n) {
+			continue
+		}
+		started := n.LastLifetime().From
+		// Retries back off to five minutes. After a longer silence, the log may only lack the line of their success.
+		recent := event.Later(c.Scope.Since, n.Last.Add(-event.Related))
+		lines = append(lines, generic.Filter(n.MatchesBetween(started, nodes.Never), func(m *event.Match) bool {
+			return !m.LastAt.Before(recent) && c.isUnansweredAttempt(m, started)
+		})...)
+	}
+	return lines
+}
+
+// awaitsController reports whether n is a router or client whose log shows its start, and neither a connection nor a
+// shutdown since.
+func (c *Open) awaitsController(n *nodes.Node) bool {
+	l := n.LastLifetime()
+	if n.Kind() == diagnosis.Controller || l == nil || l.StartLine() == nil || l.Shutdown != nil {
+		return false
+	}
+	isUp := func(s *health.Span) bool { return s.State == connection.Up && !s.Time.Before(l.From) }
+	return !c.Scope.HidesSuccesses(n.Name) && !slices.ContainsFunc(n.Connections, isUp)
+}
+
+// isUnansweredAttempt reports whether m is a failure to connect to a controller or to authenticate, whose success would
+// be logged, and has not been since a time.
+func (c *Open) isUnansweredAttempt(m *event.Match, since time.Time) bool {
+	set := c.Scope.Rules
+	sig := set.Signature(m.Signature)
+	if sig == nil || !sig.IsFinding() {
+		return false
+	}
+	if layer := set.LayerOf(sig); layer != rules.APILayer && layer != rules.ControlLayer {
+		return false
+	}
+	proofs := set.Successes(sig)
+	successes := c.Scope.Times(proofs, nil)[m.Node]
+	return len(proofs) > 0 && (len(successes) == 0 || successes[len(successes)-1].Before(since))
+}
