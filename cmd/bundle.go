@@ -194,6 +194,10 @@ func (e *env) printBundleSummary(file string, a *bundle.Archive) {
 	}
 	fmt.Fprintf(e.err, "Wrote %s: %d files, %s, %s, redaction: %s.\n",
 		textutil.Escape(file), len(m.Files)+1, textutil.Size(a.Data.Size()), logs, m.Redaction.Mode)
+	if kept, total := a.LineCounts(); m.Logs != "whole" && total > 0 {
+		fmt.Fprintf(e.err, "  The excerpts hold %s of %s (%d%%).\n",
+			textutil.Thousands(kept), textutil.Count(total, "log line", "log lines"), 100*int64(kept)/int64(total))
+	}
 	if m.Why != "" {
 		fmt.Fprintf(e.err, "  It contains %s because %s.\n", logs, textutil.Escape(m.Why))
 	}
