@@ -22,7 +22,7 @@ axe=axe-core@4.14.1
 ruff=0.16.9
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-source_steps=(format build modules lint python lab rules agree)
+source_steps=(format build modules lint python lab rules leaks agree)
 release_steps=(stores kubernetes logql metrics page bench race cross package reproducible vulnerabilities)
 # One for each operating system of a release, and both architectures. No code depends on their combination.
 platforms=(linux/amd64 darwin/arm64 windows/amd64)
@@ -112,6 +112,15 @@ do_rules() {
   do_generate
   go build -o "$scratch/zlog" .
   lab/every-rule/score --zlog "$scratch/zlog" --seed 1 --sample 60 --verbose --max-failing 0.1
+}
+
+# Plants private values in the lines of a seeded sample of the rules. None may reach a redacted output.
+do_leaks() {
+  python3 -c 'import sys, yaml; sys.exit(sys.version_info < (3, 11))' 2>/dev/null ||
+    skip "leaks: Python 3.11 with PyYAML is not installed"
+  do_generate
+  go build -o "$scratch/zlog" .
+  lab/every-leak --zlog "$scratch/zlog" --seed 1 --sample 20
 }
 
 # Asks zlog the same questions in different ways, on the fixtures, and requires that its answers agree. Of the two
