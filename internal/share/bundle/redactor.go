@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
+	"zlog/internal/pipeline/builtin"
 	"zlog/internal/share/redact"
 	"zlog/parser"
 )
@@ -24,7 +25,7 @@ type RedactOptions struct {
 	MapFile string   // an alias map to continue; it need not exist, and LockMap must precede writing it
 }
 
-// NewRedactor returns a redactor that knows the log statements in pack.
+// NewRedactor returns a redactor that knows the log statements and the wording of the rules in pack.
 func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 	data, err := fs.ReadFile(pack, statementsFile)
 	if err != nil {
@@ -54,6 +55,13 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.KeepSentences(func() []string {
+		set, err := builtin.Load(pack, nil)
+		if err != nil {
+			return nil // the analysis reports it
+		}
+		return ruleSentences(set)
+	})
 	if err := loadMap(r, opts.MapFile); err != nil {
 		return nil, fmt.Errorf("--map %s: cannot continue the existing map: %w; remove it or choose another file",
 			opts.MapFile, err)

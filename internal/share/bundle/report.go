@@ -87,8 +87,8 @@ func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, u
 	r.DeclareEntities(o.Entities())
 	declareEntityNames(o.Evidence, r)
 	r.DeclareAffected(res)
-	r.DeclareWrapperValues(o.Result) // the copy lacks them
-	set := o.Rules                   // the redactor must not keep all of o alive
+	r.DeclareLabels(o.Result, o.Rules.NamesInLabel) // the copy lacks them
+	set := o.Rules                                  // the redactor must not keep all of o alive
 	r.KeepCommands(func() []string { return ruleCommands(set) })
 	return &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,

@@ -281,7 +281,7 @@ func (r *Redactor) aliasForIP(a netip.Addr, text string, knownOnly bool) string 
 		return ""
 	}
 	alias := ""
-	if !knownOnly {
+	if !knownOnly && !r.isOwnMatch(text) {
 		r.countReplacement(IP)
 		alias = r.aliases.aliasForIP(a)
 	} else if v := r.aliases.find(a.Unmap().WithZone("").String()); v != nil {

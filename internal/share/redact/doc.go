@@ -13,13 +13,14 @@
 // # Files
 //
 //   - The Redactor and its settings: redact.go, mode.go, config.go.
-//   - The first pass: learn.go, entities.go, nodes.go, known_values.go.
+//   - The first pass: learn.go, entities.go, nodes.go, labels.go, known_values.go.
 //   - Aliases: alias.go, alias_table.go, restore.go.
 //   - Logs, line by line: stream.go, batch.go, line.go, line_context.go, long_lines.go, wrapped.go.
-//   - Results: result.go, rule_commands.go.
+//   - Results: result.go, own_words.go, derived.go.
 //   - Records and their fields: json.go, json_*.go, text_record.go, key_value.go, keys.go.
 //   - Known messages: message.go, statement.go.
-//   - Free text: text.go, phrases.go, terminal.go, unknown_words.go.
+//   - Free text: text.go, phrases.go, unknown_words.go.
+//   - Terminal sessions: terminal.go, arguments.go, continued_commands.go.
 //   - Encodings: encoded.go, hex_escapes.go, html_quotes.go, url_path.go.
 //   - Secrets: secrets.go, secrets_first.go, secret_commands.go, secret_variables.go.
 //   - Other kinds of value: private_values.go, public_values.go, names.go, addresses.go, domains.go, mac_addresses.go,

@@ -127,7 +127,7 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 			}
 			v := &r.aliases.entries[at]
 			if !v.searchable || v.matchCase && s[i:end] != v.text || r.isExempt(v.class, s[i:end]) ||
-				isAliasPrefix(s, i, end) || r.inCommand && r.isFixedWord(s, i, end) {
+				isAliasPrefix(s, i, end) || r.isOwnWord(s, i, end) {
 				continue
 			}
 			alias := r.aliases.aliasFor(v.class, v.text)

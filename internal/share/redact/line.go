@@ -41,7 +41,7 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	word := strings.TrimSpace(s)
 	// a lone word continues a multiline message
 	all := r.mode >= Strict || r.current != nil && couldBeNodeName(word) && !isGeneratedID(word)
-	out := r.redactUnknownWords(r.redactTerminalNames(r.redactUntilStable(s, 0)), all)
+	out := r.redactUnknownWords(r.redactTerminalNames(r.redactCommandLine(r.redactUntilStable(s, 0))), all)
 	for range 3 { // replacing a word such as "build" can expose an address
 		next := r.redactUnknownWords(r.redactUntilStable(out, 0), all)
 		if r.mode < Strict || next == out {

@@ -7,7 +7,7 @@ import (
 
 // dependsOnPrevious reports whether the previous line changes how a line is redacted.
 func (t *batchLine) dependsOnPrevious() bool {
-	return t.inPEM || t.pendingKey != "" || t.afterSecretName || t.wrapped != nil
+	return t.inPEM || t.pendingKey != "" || t.afterSecretName || t.wrapped != nil || t.command != ""
 }
 
 // appendStreamLine appends the redacted line s. The previous line can add to what is replaced, but never takes from it:
@@ -51,6 +51,9 @@ func (r *Redactor) appendContinuedLine(dst []byte, t *batchLine, s string, own [
 	}
 	if w := t.wrapped; w != nil {
 		s = r.replaceWrappedSecret(s, w, own)
+	}
+	if t.command != "" {
+		s = r.redactContinuedCommand(t.command, s)
 	}
 	if t.afterSecretName {
 		s = r.redactVariableValue(s)
@@ -103,8 +106,9 @@ func (r *Redactor) replaceWord(s string, c Class, value string) string {
 		from := to + i
 		to = from + len(value)
 		joins := func(i int) bool { return i >= 0 && i < len(s) && (isWordByte(s[i]) || s[i] == '-') }
-		afterFlag := from >= 2 && s[from-2] == '-' && !joins(from-3) // -pPASSWORD
-		if (afterFlag || !joins(from-1)) && !joins(to) {
+		startsWord := func(i int) bool { return !joins(i-1) || followsEscape(s, i) }
+		afterFlag := from >= 2 && s[from-2] == '-' && startsWord(from-2) // -pPASSWORD
+		if (afterFlag || startsWord(from)) && !joins(to) {
 			sp.replace(from, to, r.replaceValue(c, value))
 		}
 	}

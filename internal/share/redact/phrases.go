@@ -144,8 +144,11 @@ func (r *Redactor) redactPodsIDsAndPaths(s string) string {
 			}
 			inner := strings.Trim(dir, "/")
 			if inner == "" || r.isAlias(inner) || apiPathPattern.get().MatchString(v) ||
-				goSourceDirPattern.get().MatchString(v) {
+				goSourceDirPattern.get().MatchString(v) || r.isOwnMatch(v) {
 				return v
+			}
+			if r.isExempt(Path, strings.TrimRight(dir, `/\`)) {
+				return dir + r.redactBaseName(file)
 			}
 			out := "/" + r.replaceValue(Path, strings.TrimRight(dir, `/\`))
 			if file != "" || strings.HasSuffix(v, "/") || strings.HasSuffix(v, `\`) {

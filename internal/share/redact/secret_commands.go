@@ -52,7 +52,7 @@ func (r *Redactor) redactArguments(sp *splicer, c *SecretCommand, at int) int {
 		switch {
 		case flag != "":
 			secret, flag = slices.Contains(c.Flags, flag), ""
-		case strings.HasPrefix(word, "-") && s[from-1] <= ' ':
+		case strings.HasPrefix(word, "-") && to == end: // not quoted
 			name, _, attached := strings.Cut(word, "=")
 			if attached {
 				from, to, end = shellWordAt(s, from+len(name)+1)
@@ -77,7 +77,7 @@ func (r *Redactor) redactArguments(sp *splicer, c *SecretCommand, at int) int {
 
 // nextShellWord is like shellWordAt for the word after the blanks at s[at]. If the command ends there, end is at.
 func nextShellWord(s string, at int) (from, to, end int) {
-	start := len(s) - len(strings.TrimLeft(s[at:], " \t"))
+	start := at + len(blanksPattern.get().FindString(s[at:]))
 	if start == at || start == len(s) || strings.IndexByte("|;&", s[start]) >= 0 {
 		return at, at, at
 	}
@@ -94,7 +94,7 @@ func shellWordAt(s string, i int) (from, to, end int) {
 		return from, to, min(len(s), to+from-i)
 	}
 	for to = i; to < len(s) && s[to] > ' ' && s[to] != '"' && s[to] != '\''; to++ {
-		if s[to] == '\\' && to+1 < len(s) && (s[to+1] == '"' || s[to+1] == 'n') {
+		if s[to] == '\\' && to+1 < len(s) && strings.IndexByte("\"n\r\n", s[to+1]) >= 0 {
 			break
 		}
 	}

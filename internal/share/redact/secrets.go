@@ -242,7 +242,10 @@ func (r *Redactor) redactPEM(s string) string {
 		r.countReplacement(Secret)
 		return r.aliases.aliasFor(Secret, normalizePEM(v))
 	})
-	return unterminatedPEMPattern.get().ReplaceAllStringFunc(s, func(string) string {
+	return unterminatedPEMPattern.get().ReplaceAllStringFunc(s, func(v string) string {
+		if r.isOwnMatch(v) {
+			return v
+		}
 		r.countReplacement(Secret)
 		return r.aliases.aliasFor(Secret, "PEM block")
 	})

@@ -18,6 +18,7 @@ type Stream struct {
 	pendingKey      string // JSON key at the end of the previous line, if its value is private
 	afterSecretName bool   // the previous line named an environment variable that holds a secret
 	wrap            wrapState
+	command         string                   // the lines so far of a command that continues, joined by spaces
 	partials        map[string]partialRecord // unfinished container log records, by output stream
 	unterminated    map[string]int           // first line of a record that never ends, by output stream
 	counts          map[Class]int            // values replaced
@@ -53,7 +54,7 @@ func (s *Stream) rewind() {
 	}
 	clear(s.partials)
 	s.lineNumber, s.inPEM, s.inPEMHeader, s.headlessPEM, s.pendingKey = 0, false, false, false, ""
-	s.afterSecretName, s.wrap = false, wrapState{}
+	s.afterSecretName, s.wrap, s.command = false, wrapState{}, ""
 }
 
 // Learn records the private values in a line, so that they are also replaced where they appear without context. Learn
@@ -116,7 +117,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 		t.verbatim = true
 		return text
 	}
-	t.pendingKey, t.afterSecretName = s.pendingKey, s.afterSecretName
+	t.pendingKey, t.afterSecretName, t.command = s.pendingKey, s.afterSecretName, s.continueCommand(text)
 	s.afterSecretName = endsInSecretName(text)
 	s.pendingKey = s.r.trailingSensitiveKey(text)
 	if s.inPEM || looksLikePEMBody(text) {

@@ -218,10 +218,13 @@ func (r *Redactor) appendCollectorPrefix(dst []byte, s string) []byte {
 	if from == to {
 		return append(dst, s...)
 	}
+	for to < len(s) && isHostByte(s[to-1]) && isHostByte(s[to]) { // the number in ctrl-2 is not a time
+		to++
+	}
 	between := s[from:to]
 	known, ok := r.prefixCache[between]
 	if !ok {
-		out := r.redactUntilStable(s, 1)
+		out := r.redactPrefixLabels(r.redactUntilStable(s, 1))
 		if !strings.HasPrefix(out, s[:from]) || !strings.HasSuffix(out, s[to:]) || len(out) < from+len(s)-to {
 			return append(dst, out...)
 		}

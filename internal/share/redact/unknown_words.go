@@ -39,11 +39,11 @@ func wordClass(word string) Class {
 	return Word
 }
 
-// looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions
-// and constants such as SYSLOG_IDENTIFIER do not count.
+// looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions,
+// flags and constants such as SYSLOG_IDENTIFIER do not count.
 func (r *Redactor) looksLikeName(word string) bool {
 	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word ||
-		isGeneratedID(word) {
+		isGeneratedID(word) || flagPattern.get().MatchString(word) {
 		return false
 	}
 	isName := word[0] >= 'A' && word[0] <= 'Z'

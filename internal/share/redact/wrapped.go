@@ -153,14 +153,14 @@ func (r *Redactor) mayBePiece(word string) bool {
 	return word != "" && (strings.ContainsAny(word, "0123456789") || !r.isCommonCompound(word))
 }
 
-// startsRecord reports whether a line starts with a date, or has an OpenZiti record after an optional prefix.
+// startsRecord reports whether a line starts with a date or a collector's prefix, or has an OpenZiti record.
 func startsRecord(s string) bool {
 	if len(s) > 10 && isDigits(s[:4]) && (s[4] == '-' || s[4] == '/') && isDigits(s[5:7]) && s[7] == s[4] ||
 		len(s) > 12 && s[3] == ' ' && isDigit(s[5]) && s[6] == ' ' && s[9] == ':' { // Nov 22 19:32:09
 		return true
 	}
 	at, _ := findRecord(s)
-	return at == 0 || at > 0 && s[at-1] == ' '
+	return at == 0 || at > 0 && s[at-1] == ' ' || payloadStart(s) > 0
 }
 
 // isTokenByte reports whether c can be part of a JWT, a UUID or base64, not counting padding.
