@@ -68,14 +68,15 @@ func (h Hidden) anyAt(at time.Time, holds func(hiddenProblem) bool) bool {
 
 func (p hiddenProblem) blames(node string) bool { return slices.Contains(p.about.Places, node) }
 
-// hasSymptom reports whether m is a bare symptom, such as a timeout, on a node whose dials fail in p. It names no
-// service, and the dials of other services are assessed separately.
+// hasSymptom reports whether m is a bare symptom, such as a timeout, on a node whose dials fail in p. The dials
+// of other services are assessed separately.
 func (p hiddenProblem) hasSymptom(s *finding.Scope, m *event.Match) bool {
 	sig := s.Rules.Signature(m.Signature)
-	if sig == nil || !sig.Symptom || len(p.about.Services) == 0 {
+	if sig == nil || !sig.Symptom {
 		return false
 	}
-	return slices.Contains(p.Nodes, m.Node) || slices.Contains(p.about.Clients, m.Node)
+	loggedFailedDials := len(p.about.Services) > 0 && slices.Contains(p.Nodes, m.Node)
+	return loggedFailedDials || slices.Contains(p.about.Clients, m.Node)
 }
 
 // disconnects reports whether p cuts a node off from a peer or from its cluster.

@@ -57,6 +57,7 @@ func TestHidden_ExcusesOnlyItsSubjects(t *testing.T) {
 		{"another node is cut off", links, hiding(cuttingOff("r3"), ""), "link"},
 		{"its member", "link@c1 8 10 1 episode=open", hiding(problem{Layer: "raft", Nodes: []string{"c1"}}, ""), ""},
 		{"a symptom of its dials", echo, hiding(affecting("wiki", onT1), ""), ""},
+		{"or of its untraced dials", echo, hiding(problem{Impact: &diagnosis.Impact{Clients: []string{"t1"}}}, ""), ""},
 		{"a symptom elsewhere", echo, hiding(affecting("wiki", problem{}), ""), "echo"},
 		{"it fails no dials", echo, hiding(onT1, ""), "echo"},
 		{"more than a symptom", login, hiding(affecting("wiki", onT1), ""), "login"},
