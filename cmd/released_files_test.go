@@ -19,7 +19,7 @@ const (
 )
 
 // releases lists the directories in releasedDir, oldest first.
-var releases = []string{"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4"}
+var releases = []string{"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4", "b396166f"}
 
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
