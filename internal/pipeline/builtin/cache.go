@@ -72,6 +72,10 @@ func (p *cachedPack) read(key string) (data []byte, ok bool) {
 
 // write replaces the cache file atomically, because other processes may be reading it.
 func (p *cachedPack) write(key string, data []byte) error {
+	// Under "sudo -E", root has the caller's HOME. A ~/.cache that root created would lock its owner out.
+	if isBelowOtherUser(p.file) {
+		return fs.ErrPermission
+	}
 	if err := os.MkdirAll(filepath.Dir(p.file), 0o700); err != nil {
 		return err
 	}
@@ -86,6 +90,16 @@ func (p *cachedPack) write(key string, data []byte) error {
 		return err
 	}
 	return temp.Commit()
+}
+
+// isBelowOtherUser reports whether any directory above a file belongs to another user.
+func isBelowOtherUser(file string) bool {
+	for dir := filepath.Dir(file); dir != file; file, dir = dir, filepath.Dir(dir) {
+		if info, err := os.Stat(dir); err == nil && fileio.IsOwnedByOtherUser(info) {
+			return true
+		}
+	}
+	return false
 }
 
 // cacheHeader returns the first line of a cache file.

@@ -90,3 +90,18 @@ func TestCached_GeneratedPackWritesNothing(t *testing.T) {
 		t.Errorf("the cache directory holds %v (%v)", entries, err)
 	}
 }
+
+func TestCached_WritesNothingInAnotherUsersHome(t *testing.T) {
+	for _, existing := range []string{".", ".cache", ".cache/zlog"} {
+		home := t.TempDir()
+		deepest := filepath.Join(home, existing)
+		must(t, os.MkdirAll(deepest, 0o700))
+		if os.Chown(home, os.Geteuid()+1, -1) != nil {
+			t.Skip("only root can give a directory to another user")
+		}
+		checkTitle(t, Cached(packWithTitle("Source"), filepath.Join(home, ".cache")), "Source")
+		if entries, err := os.ReadDir(deepest); err != nil || len(entries) > 0 {
+			t.Errorf("~/%s holds %v (%v)", existing, entries, err)
+		}
+	}
+}
