@@ -243,18 +243,6 @@ func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 // acceptingFiles returns, for each diagnosis, the baseline or ignore file that lists it or its cause, or "".
 func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 	files := make([]string, len(all))
-	var accept func(i int, file string, limit Severity)
-	accept = func(i int, file string, limit Severity) {
-		files[i] = file
-		for k := range all {
-			d := &all[k]
-			isSymptom := d.Role == Consequence && d.IsExplainedBy(&all[i])
-			isGuess := d.Unmatched && d.ID == all[i].ExplainedBy // it is reported only because of this symptom
-			if files[k] == "" && (isGuess || isSymptom && d.Severity.Rank() <= limit.Rank()) {
-				accept(k, file, limit)
-			}
-		}
-	}
 	for i := range all {
 		d := &all[i]
 		var file string
@@ -267,10 +255,30 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 			}
 		}
 		if file != "" {
-			accept(i, file, d.Severity)
+			MarkWithConsequences(all, files, i, file)
 		}
 	}
 	return files
+}
+
+// MarkWithConsequences sets marks[cause] to mark, which must not be zero. It does the same for each unmarked finding
+// that is hidden along with all[cause]: its consequences, unless they are more severe.
+func MarkWithConsequences[T comparable](all []Diagnosis, marks []T, cause int, mark T) {
+	var unmarked T
+	var visit func(i int)
+	visit = func(i int) {
+		marks[i] = mark
+		for k := range all {
+			d := &all[k]
+			isSymptom := d.Role == Consequence && d.IsExplainedBy(&all[i]) &&
+				d.Severity.Rank() <= all[cause].Severity.Rank()
+			isGuess := d.Unmatched && d.ID == all[i].ExplainedBy // it is reported only because of this symptom
+			if marks[k] == unmarked && (isGuess || isSymptom) {
+				visit(k)
+			}
+		}
+	}
+	visit(cause)
 }
 
 // IDLists returns, for each kind of line of d, the IDs under which it has been reported. To hide d, a user must name an

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/dial"
@@ -58,6 +59,26 @@ func (f *filter) selects(d *diagnosis.Diagnosis) bool {
 	return wanted && (f.Node == "" || f.concernsNode(d))
 }
 
+// skippedIncidents reports for each finding whether --skip names both the cause of its incident and a consequence.
+// Such a list was written to hide the whole outage, and must still do so when a later version finds more consequences.
+// Naming only the cause shows what it explained, and so does --only.
+func (f *filter) skippedIncidents(all []diagnosis.Diagnosis) []bool {
+	skipped := make([]bool, len(all))
+	if len(f.Skip) == 0 || len(f.Only) > 0 {
+		return skipped
+	}
+	isNamed := func(d *diagnosis.Diagnosis) bool {
+		return generic.Every(d.IDLists(f.Rules.AllIDs), func(ids []string) bool { return matchesAny(f.Skip, ids) })
+	}
+	for i := range all {
+		isNamedConsequence := func(d diagnosis.Diagnosis) bool { return d.IsExplainedBy(&all[i]) && isNamed(&d) }
+		if isNamed(&all[i]) && slices.ContainsFunc(all, isNamedConsequence) {
+			diagnosis.MarkWithConsequences(all, skipped, i, true)
+		}
+	}
+	return skipped
+}
+
 // applyTimeRange removes the findings that --since and --until exclude.
 func (f *filter) applyTimeRange(r *diagnosis.Result) {
 	var first time.Time
@@ -82,9 +103,12 @@ func (f *filter) apply(r *diagnosis.Result) {
 	q := &r.Filters
 	incidents := slices.Concat(r.Incidents())
 	for i := range r.Diagnoses {
+		f.Rules.AddQuotedIDs(&r.Diagnoses[i], r.Signatures)
+	}
+	skipped := f.skippedIncidents(r.Diagnoses)
+	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
-		f.Rules.AddQuotedIDs(d, r.Signatures)
-		if f.selects(d) && (!f.Ongoing || !d.Past()) {
+		if !skipped[i] && f.selects(d) && (!f.Ongoing || !d.Past()) {
 			kept = append(kept, *d)
 		} else if slices.Contains(incidents, d) {
 			q.LeftOutIncidents++
