@@ -17,8 +17,7 @@ var (
 		`|\[\{"token":"[^"]*","class":` +
 		`|\{"\$schema":"[^"]*sarif)`)
 	ownTextPattern = textutil.LazyRegexp(`^(?:` +
-		`(?:✔|✘|●) \S` + // the headline of a report
-		`|zlog: \S|redacted \(` + // messages on standard error
+		`zlog: \S|redacted \(` + // messages on standard error
 		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
 		`|(?:State|the cluster) at \d{4}-` +
 		`|May [^\n]+ join the cluster\?\n` +
@@ -30,6 +29,14 @@ var (
 		`|<\?xml [^\n]*\n<testsuites? name="zlog"` +
 		`|# HELP zlog_verdict ` +
 		`|<svg )`)
+	headlinePattern = textutil.LazyRegexp(`^[✔✘●] \S`)
+	// systemctl puts the same symbol before the name of a unit or a host:
+	//
+	//	● ziti-router.service - OpenZiti Router
+	//	● ziti-router.service loaded failed failed OpenZiti Router
+	//	● gw1
+	systemctlHeadingPattern = textutil.LazyRegexp(
+		`^● \S+(?: - | +(?:loaded|not-found|masked) +(?:failed|\w*activ)|\s*\n)`)
 	ambiguousHeadlinePattern = textutil.LazyRegexp(`^[·!?] \S`)
 	colorCodePattern         = textutil.LazyRegexp(`\x1b\[[0-9;]*m`)
 )
@@ -51,7 +58,13 @@ func IsOwnOutput(head []byte) bool {
 		return ownJSONPattern().Match(flat)
 	}
 	head = colorCodePattern().ReplaceAll(head, nil)
-	return ownTextPattern().Match(head) || ambiguousHeadlinePattern().Match(head) && !hasRecord(head)
+	switch {
+	case headlinePattern().Match(head):
+		return !systemctlHeadingPattern().Match(head)
+	case ambiguousHeadlinePattern().Match(head):
+		return !hasRecord(head)
+	}
+	return ownTextPattern().Match(head)
 }
 
 // IsLog reports whether a file that starts with head is an uncompressed log in a supported format, and not zlog's own

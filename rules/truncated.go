@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"slices"
 	"strings"
 
 	"zlog/internal/data/event"
@@ -19,30 +20,70 @@ const (
 	minTruncatedInVerb = 20
 )
 
-// matchTruncated returns the index of the only signature whose message best fits a truncated line, or -1.
+// distinctiveLen is the number of literal characters that identify a long message, even if most of it was cut off.
+const distinctiveLen = 40
+
+// matchTruncated returns the index of the only signature whose message best fits a truncated line, or -1. The line must
+// have kept the words that distinguish that message.
 func (m *Matcher) matchTruncated(e *event.Event) int {
 	msg, cut := strings.CutSuffix(e.Msg, truncationMarker)
-	if !cut || e.Loose || !strings.HasSuffix(e.Text, truncationMarker) {
+	if !cut || e.Loose || !strings.HasSuffix(e.Text, truncationMarker) || !showsFailure(e) {
 		return -1
 	}
-	best, longest, same := -1, minTruncatedMatch-1, true
+	best, longest := -1, minTruncatedMatch
+	isAmbiguous, isIdentified := false, false
 	for i := range m.set.messages().all {
 		st := m.pattern(i)
 		if st.frames != nil || st.generic || m.set.Signatures[st.signature].Bug != nil ||
 			!m.set.canAppearIn(st.program, e.Program) {
 			continue
 		}
-		switch n := matchedPrefixLen(msg, st.parts); {
-		case n > longest:
-			best, longest, same = st.signature, n, true
-		case n == longest:
-			same = same && st.signature == best
+		n := matchedPrefixLen(msg, st.parts)
+		if n < longest || st.fitScore(m.set, e) == 0 {
+			continue
 		}
+		if n > longest || best < 0 {
+			best, longest, isAmbiguous, isIdentified = st.signature, n, false, false
+		}
+		isAmbiguous = isAmbiguous || st.signature != best
+		isIdentified = isIdentified || m.set.survivesCut(st, n)
 	}
-	if !same { // only the missing part could decide
+	if isAmbiguous || !isIdentified || m.set.hasRivalCondition(best, msg, e.Program, longest) {
 		return -1
 	}
 	return best
+}
+
+// hasRivalCondition reports whether another signature's `when`, which the message index lacks, also has a message that
+// shares n characters with a truncated line.
+func (s *Set) hasRivalCondition(best int, line, program string, n int) bool {
+	fits := func(text string) bool { return matchedPrefixLen(line, []string{text}) >= n }
+	for i, sig := range s.Signatures {
+		isCandidate := i != best && len(sig.When) > 0 && sig.Bug == nil && s.canAppearIn(sig.Program, program)
+		if isCandidate && slices.ContainsFunc(sig.messages(), fits) {
+			return true
+		}
+	}
+	return false
+}
+
+// showsFailure reports whether the level or the remaining words of a truncated line say that something failed. Any
+// other line may have ended well, in words that no rule lists: "code=exited, status=0/SUCCESS".
+func showsFailure(e *event.Event) bool {
+	return e.Level >= event.LevelWarning || wrapperLink().MatchString(e.Msg)
+}
+
+// survivesCut reports whether a message can be told from similar ones by its first n literal characters. Messages
+// that no rule lists often differ only in a final code or error.
+func (s *Set) survivesCut(p *messagePattern, n int) bool {
+	whole := strings.Join(p.parts, "")
+	lost := whole[n:]
+	isMostlyLost := n < len(lost) && n < distinctiveLen
+	if isMostlyLost || strings.ContainsAny(lost, "0123456789") {
+		return false
+	}
+	reason, _, end := s.findReason(strings.ToLower(whole))
+	return reason == nil || end <= n
 }
 
 // matchedPrefixLen returns how many literal characters of a message, given as parts, occur in a line that may end
