@@ -174,7 +174,8 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 		"recipe-recover-without-quorum": `\$ .*(restore-from-db|init-from-db|cluster recover)`,
 		"recipe-rejoin-node":            `\$ ziti agent cluster add`,
 		"recipe-enrol-router":           `\$ .*ziti router enroll`,
-		"recipe-controller-certificate": `\$ ziti pki create client`,
+		"recipe-controller-certificate": `\$ sudo ziti pki create client`,
+		"recipe-change-ca":              `\$ .*ziti pki create intermediate`,
 	} {
 		for _, version := range releaseSeries {
 			steps := pack.Procedure(pack.Recipe(id), rules.Target{Version: version}).Steps
@@ -191,7 +192,7 @@ func TestPackProcedures_CompleteOrWithheld(t *testing.T) {
 	pack := builtInPack(t)
 	withheld := map[string]bool{
 		"kubernetes recipe-controller-certificate": true, "kubernetes recipe-model-from-snapshot": true,
-		"kubernetes preflight-provide-files": true,
+		"kubernetes preflight-provide-files": true, "kubernetes recipe-change-ca": true,
 	}
 	for _, typ := range []string{"package", "docker", "kubernetes"} {
 		in, err := pack.InstallationDetector().ByID(typ)

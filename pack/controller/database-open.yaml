@@ -281,9 +281,7 @@ diagnoses:
         command: sudo dmesg | grep -iE 'i/o error|bad sector'
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
-      - repair: >-
-          If the cluster has other members, reset {node} and rejoin it. With only two voters, skip the removal, which
-          needs a leader:
+      - repair: 'If the cluster has other members, reset {node} and rejoin it:'
         warning: anything that exists only on {node} will be lost.
         for: not standalone
         risky: true

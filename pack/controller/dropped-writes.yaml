@@ -37,9 +37,27 @@ diagnoses:
       model-loaded: the database is ahead of the Raft log
     remedy:
       - restore: Stop making changes and enrolling identities, and keep the backup that you restored.
-      - repair: Restore that backup again with the full procedure, which uses a version without this bug.
-        command: zlog rules show recipe-restore-cluster
+      - repair: >-
+          Restore that backup into a new cluster with this procedure, which downgrades to 2.0.2 for the restore. A
+          restore to the running cluster would be dropped like any other write.
+        command: zlog rules show recipe-restore-alone
         warning: the procedure replaces the data of every controller, and the network is down meanwhile.
+        versions: <2.1
+      - repair: If the cluster has other members, reset each one and add it back.
+        command: zlog rules show recipe-fresh-data
+        warning: do not start them with their old data; they would form a second cluster.
+        risky: true
+        for: any
+        versions: <2.1
+      - repair: >-
+          Put back a member's whole data directory from before the restore, and recover the cluster from that member.
+          2.0 cannot read a 2.1 backup, so a downgrade does not help.
+        command: zlog rules show recipe-recover-without-quorum
+        warning: >-
+          stop every member and move its current data aside first. Recovering from that data would keep dropping writes.
+        risky: true
+        for: any
+        versions: '>=2.1'
       - repair: Repeat every change and enrollment that was made since the faulty restore.
       - confirm: Confirm that an entity that you have just created is listed.
         command: ziti edge list identities 'sort by createdAt desc'

@@ -88,7 +88,7 @@ signatures:
         run-on: the controller whose data can be discarded, as root
         warning: anything that exists only on this controller will be lost when you reset it.
       - repair: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
-        command: zlog rules show recipe-rejoin-node
+        command: zlog rules show recipe-fresh-data
         warning: a reset discards anything that exists only on that controller.
         risky: true
     see-also: >-

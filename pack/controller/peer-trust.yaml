@@ -111,9 +111,9 @@ signatures:
         impact: stop
         member: '{.another}'
       - repair: >-
-          If the CAs differ, find the controller that does not use the cluster's CA. Add the cluster's root to its
-          `identity.ca`, and reissue its certificates from the cluster's CA instead of the old one.
-        command: zlog rules show recipe-controller-certificate
+          If the CAs differ, find the controller that does not use the cluster's CA. Reissue its certificates and
+          signer under the cluster's root.
+        command: zlog rules show recipe-change-ca
         warning: do not replace the cluster's CA. Routers and clients trust no other.
     see-also: >-
       The error appears in `error handling incoming connection`, while the peer logs only `unable to get or connect
@@ -316,9 +316,11 @@ diagnoses:
         warning: restart one controller at a time.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - repair: If another CA issued it, reissue it from the cluster's CA and add that root to `identity.ca`.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the SANs and the SPIFFE ID, or peers will reject it.
+      - repair: If another CA issued it, reissue the controller's certificates and signer under the cluster's root CA.
+        command: zlog rules show recipe-change-ca
+        warning: >-
+          whatever enrolled under the old root must re-enroll. If the controller bootstrapped its own cluster, do not
+          add it without a reset.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
       - repair: >-

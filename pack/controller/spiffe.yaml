@@ -284,7 +284,7 @@ diagnoses:
       started.
     remedy:
       - repair: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
-        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}
+        command: '@pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}'
         run-on: the host that holds the CA
         warning: >-
           an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue

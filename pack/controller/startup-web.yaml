@@ -260,7 +260,7 @@ signatures:
       - repair: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller. Set `IP_ADDRESSES` if it needs IP SANs.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip "${IP_ADDRESSES-}" --allow-overwrite
+        command: '@pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip "${IP_ADDRESSES-}" --allow-overwrite'
         run-on: the controller's host
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
@@ -513,7 +513,7 @@ signatures:
       - repair: >-
           Issue a server certificate with a new RSA key and the same SANs, using a new file name to preserve the old
           pair. Set `IP_ADDRESSES` if it has IP SANs.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip "${IP_ADDRESSES-}"
+        command: '@pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip "${IP_ADDRESSES-}"'
         run-on: the controller's host
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id

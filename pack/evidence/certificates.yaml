@@ -176,7 +176,7 @@ diagnoses:
       - repair: >-
           If it is a different root, reissue the certificates under the network's root CA. If they already are, correct
           the identity.ca bundle of {f.verifiers} instead.
-        command: zlog rules show recipe-controller-certificate
+        command: zlog rules show recipe-change-ca
         warning: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
     confirm:
       - command: 'openssl verify -partial_chain -CAfile "${CA:?the CA bundle}" -untrusted "${CERT:?the chain file}" "$CERT"'

@@ -21,9 +21,6 @@
 # - The 1.x image exits if it finds no `db:` while ZITI_BOOTSTRAP_DATABASE is true.
 # - A `cluster-init` release of the chart runs `cluster init` unless /persistent/cluster.initialized exists, and a
 #   `cluster-join` release runs `cluster add` unless cluster.joined does. The chart sets `replicas: 1`.
-# - From 1.6.6, the image reissues the controller's certificates if ZITI_AUTO_RENEW_CERTS is true. The 1.x package does
-#   so in its pre-start check, and the 2.0 package uses a timer. Only its bootstrap script creates that timer, and an
-#   upgrade from 1.x does not run the script.
 version: 1
 
 recipes:
@@ -243,6 +240,10 @@ recipes:
       member's data. Anything that exists only on this controller will be lost.
     requires:
       - Confirm that the cluster has no leader, and that the other voters are running and have the data to keep.
+    prepare:
+      - do: Back up the database that you keep.
+        command: '@controller snapshot-db'
+        run-on: '{other|another member}, as root'
     steps:
       - recipe: recipe-fresh-data
         with: {do: "Stop the controller. It stays a member, because the cluster cannot elect a leader without its vote.", node: '{node|the affected host}', other: '{other|another member}', member: 'yes'}
@@ -308,6 +309,13 @@ recipes:
           address and voter status, because its removal takes them off the list.
         command: '@cluster list'
         run-on: '{other|a healthy member}, as root'
+      # Both of two voters have every committed entry. With more, the missing ones may be the only others that do.
+      - do: >-
+          If {node|the controller} is one of only two voters and there is no leader, it cannot be removed. Stop here and
+          reset it in place instead.
+        command: zlog rules show recipe-reset-in-place
+        warning: the other voter must have the data to keep, because its data replaces this controller's.
+        if: {unknown: [node.other-voters, has-leader]}
       - do: Back up the database.
         command: '@controller snapshot-db'
         run-on: '{other|a healthy member}, as root'
@@ -335,6 +343,9 @@ recipes:
       - >-
         Confirm that the cluster has a leader. If it does not, use `zlog rules show recipe-recover-without-quorum`
         instead.
+      - >-
+        On 2.0.3 or later, confirm that writes persist, and that the cluster has not been rebuilt since the backup.
+        Otherwise, use `zlog rules show recipe-restore-alone` instead.
       - Copy the backup to the leader.
     steps:
       - do: Restore to a new cluster instead, because 1.2 and 1.3 cannot restore to a running one.
@@ -672,126 +683,6 @@ recipes:
         command: '@cluster list'
         run-on: the leader, as root
       - recipe: recipe-agent
-
-  - id: recipe-renew-certificates
-    title: Renew the certificates that a controller's installation issued
-    purpose: repair
-    summary: Let the package, the image or cert-manager reissue the server and client certificates.
-    steps:
-      - do: Check that the renewal service exists. A package upgraded from 1.x has none, and has stopped renewing.
-        command: systemctl cat ziti-controller-cert-renewal.service
-        run-on: '{node|the affected host}'
-        versions: '>=2.0'
-        if: {platform: package}
-      - do: If the service does not exist, stop here and reissue the certificates instead.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
-        versions: '>=2.0'
-        if: {platform: package}
-      - do: Run the renewal service.
-        command: sudo systemctl start ziti-controller-cert-renewal.service
-        run-on: '{node|the affected host}'
-        versions: '>=2.0'
-        if: {platform: package}
-      - do: >-
-          Set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates. If
-          you change it, restart with `docker compose up -d`.
-        run-on: '{node|the affected host}'
-        versions: '>=2.0'
-        if: {platform: docker}
-      - do: In a cluster, or with an image before 1.6.6, stop here and reissue the certificates instead.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
-        versions: <2.0
-        if: {platform: [package, docker]}
-      - do: >-
-          Set `ZITI_BOOTSTRAP` and `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
-          Restart a changed container with `docker compose up -d`.
-        run-on: '{node|the affected host}'
-        warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
-        versions: <2.0
-        if: {platform: [package, docker]}
-      - do: Find out why cert-manager has not renewed the certificates, and fix that.
-        command: kubectl -n {namespace|the namespace} describe certificates
-        run-on: '{node|the affected host}'
-        if: {platform: kubernetes}
-      - do: Restart the controller.
-        command: '@restart ziti-controller'
-        run-on: '{node|the affected host}'
-        warning: >-
-          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
-          is back.
-        impact: stop
-        member: '{node}'
-      - do: Confirm that both expiry dates are in the future. If they are, do not reissue the certificates.
-        command: '@read-data ziti-controller pki/intermediate/certs/server.cert | openssl x509 -noout -enddate; @read-data ziti-controller pki/intermediate/certs/client.cert | openssl x509 -noout -enddate'
-        run-on: '{node|the affected host}'
-        if: {platform: [package, docker]}
-      - do: Confirm that every expiry date is in the future.
-        command: kubectl -n {namespace|the namespace} get certificates -o custom-columns=name:.metadata.name,expires:.status.notAfter
-        run-on: '{node|the affected host}'
-        if: {platform: kubernetes}
-
-  - id: recipe-keep-certificates
-    title: Keep automatic renewal from overwriting a controller's certificates
-    purpose: repair
-    once: true
-    steps:
-      - do: >-
-          If the image or package issued the old certificates, turn off its renewal, which would overwrite yours. Set
-          `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or disable ziti-controller-cert-renewal.timer
-          if the 2.0 package has it. For a container, run `docker compose up -d` in place of the next restart, which
-          would keep the old value.
-        run-on: the controller's host
-        warning: >-
-          you must then renew the certificates yourself within a year, or peers and clients will reject the
-          controller.
-
-  - id: recipe-controller-certificate
-    title: Reissue a controller's certificates
-    purpose: repair
-    summary: Issue new server and client certificates, install them and restart the controller.
-    requires:
-      - With Helm, cert-manager owns the certificates, so use `zlog rules show recipe-renew-certificates` instead.
-      - >-
-        Locate the CA and its private key. Use the current CA, or the cluster's if this controller has the wrong one.
-        Its `keys` directory needs the controller's keys; replace a lost one with `ziti pki create key`.
-      - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
-      - If an `identity` under `web` names other files, reissue those too, from their own CA.
-    steps:
-      - do: Back up the current certificates.
-        command: ': "${CLIENT_CERT:?the identity.cert path}" "${CERT:?the identity.server_cert path}" && sudo cp -an "$CERT" "$CERT.old" && sudo cp -an "$CLIENT_CERT" "$CLIENT_CERT.old"'
-        run-on: '{node|the affected host}'
-      # The controller's ID is the common name of identity.cert, which may be this certificate.
-      - do: >-
-          Reissue the server certificate with its current SANs and any missing ones, listing IP SANs in `IP_ADDRESSES`.
-          If the CA has no trust domain, give `--spiffe-id` the full URI (CLI 1.2.1 or later). Omit that flag only for a
-          standalone controller that needs no SPIFFE ID.
-        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${KEY_NAME:?the name of the server key}" --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|its ID in the member list (any name if standalone)} --allow-overwrite
-        run-on: the host that holds the CA
-        warning: >-
-          peers reject a CA that they do not trust, and a member whose ID changes. This overwrites any server.key,
-          server.cert and server.chain.pem under that CA, so back them up first.
-      - do: If `identity.cert` is a separate file, reissue that client certificate with the same `--spiffe-id`.
-        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file client --client-name {id|its ID in the member list (any name if standalone)} --spiffe-id controller/{id|its ID in the member list (any name if standalone)} --allow-overwrite
-        run-on: the host that holds the CA
-        warning: this overwrites any client.key, client.cert and client.chain.pem under that CA, so back them up first.
-      - do: >-
-          Replace each old certificate with the new full chain file, keeping its owner, and install any new key. If the
-          CA changed, add its root to `identity.ca`.
-        run-on: '{node|the affected host}'
-      - recipe: recipe-keep-certificates
-      - do: Restart the controller.
-        command: '@restart ziti-controller'
-        run-on: '{node|the affected host}'
-        warning: >-
-          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
-          is back.
-        impact: stop
-        member: '{node}'
-      - do: Confirm that both certificates expire in the future and have the intended SANs.
-        command: 'sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?the identity.server_cert path}" && sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CLIENT_CERT:?the identity.cert path}"'
-        run-on: '{node|the affected host}'
 
   - id: recipe-enrol-router
     title: Re-enroll a router

@@ -68,6 +68,8 @@ verbs:
   - {verb: "ziti router run", min: 1, max: 1}
   - {verb: "ziti pki create ca", flags: [--trust-domain]}
   - {verb: "ziti pki create client", flags: [--pki-root, --ca-name, --key-file, --client-file, --client-name, --spiffe-id, --allow-overwrite]}
+  - {verb: "ziti pki create intermediate", flags: [--pki-root, --ca-name, --intermediate-file, --intermediate-name, --max-path-len]}
+  - {verb: "ziti pki create key", flags: [--pki-root, --ca-name, --key-file]}
   - {verb: "ziti pki create server", flags: [--pki-root, --ca-name, --key-file, --server-file, --server-name, --spiffe-id, --dns, --ip, --allow-overwrite]}
   - {verb: "ziti version"}
   - {verb: "ziti", flags: [--version]}

@@ -1,0 +1,212 @@
+# Procedures for a controller's certificates. They rely on this behavior of OpenZiti 1.6.8 and 2.0.3 (ziti/pki and dist/):
+# - The package and the image keep their live certificates inside their CA, in pki/intermediate, under the names that
+#   `ziti pki` writes by default. The controller reloads them when they change.
+# - That intermediate is also the enrollment signer. A joining member gets its own, from the cluster's root.
+# - Without `--allow-overwrite`, `ziti pki` refuses a name that exists.
+# - A `--spiffe-id` that is only a path is silently dropped if the CA has no trust domain, as in the 1.x package.
+# - From 1.6.6, the image reissues the controller's certificates if ZITI_AUTO_RENEW_CERTS is true. The 1.x package does
+#   so in its pre-start check, and the 2.0 package uses a timer. Only its bootstrap script creates that timer, and an
+#   upgrade from 1.x does not run the script.
+version: 1
+
+recipes:
+  - id: recipe-renew-certificates
+    title: Renew the certificates that a controller's installation issued
+    purpose: repair
+    summary: Let the package, the image or cert-manager reissue the server and client certificates.
+    steps:
+      - do: Check that the renewal service exists. A package upgraded from 1.x has none, and has stopped renewing.
+        command: systemctl cat ziti-controller-cert-renewal.service
+        run-on: '{node|the affected host}'
+        versions: '>=2.0'
+        if: {platform: package}
+      - do: If the service does not exist, stop here and reissue the certificates instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
+        versions: '>=2.0'
+        if: {platform: package}
+      - do: Run the renewal service.
+        command: sudo systemctl start ziti-controller-cert-renewal.service
+        run-on: '{node|the affected host}'
+        versions: '>=2.0'
+        if: {platform: package}
+      - do: >-
+          Set `ZITI_AUTO_RENEW_CERTS=true`, the default, so that the restart renews both certificates. If
+          you change it, restart with `docker compose up -d`.
+        run-on: '{node|the affected host}'
+        versions: '>=2.0'
+        if: {platform: docker}
+      - do: In a cluster, or with an image before 1.6.6, stop here and reissue the certificates instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
+        versions: <2.0
+        if: {platform: [package, docker]}
+      - do: >-
+          Set `ZITI_BOOTSTRAP` and `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
+          Restart a changed container with `docker compose up -d`.
+        run-on: '{node|the affected host}'
+        warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
+        versions: <2.0
+        if: {platform: [package, docker]}
+      - do: Find out why cert-manager has not renewed the certificates, and fix that.
+        command: kubectl -n {namespace|the namespace} describe certificates
+        run-on: '{node|the affected host}'
+        if: {platform: kubernetes}
+      - do: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: >-
+          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
+          is back.
+        impact: stop
+        member: '{node}'
+      - do: Confirm that both expiry dates are in the future. If they are, do not reissue the certificates.
+        command: '@read-data ziti-controller pki/intermediate/certs/server.cert | openssl x509 -noout -enddate; @read-data ziti-controller pki/intermediate/certs/client.cert | openssl x509 -noout -enddate'
+        run-on: '{node|the affected host}'
+        if: {platform: [package, docker]}
+      - do: Confirm that every expiry date is in the future.
+        command: kubectl -n {namespace|the namespace} get certificates -o custom-columns=name:.metadata.name,expires:.status.notAfter
+        run-on: '{node|the affected host}'
+        if: {platform: kubernetes}
+
+  - id: recipe-keep-certificates
+    title: Keep automatic renewal from overwriting a controller's certificates
+    purpose: repair
+    once: true
+    steps:
+      - do: >-
+          If the image or package issued the old certificates, turn off its renewal, which would overwrite yours. Set
+          `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or disable ziti-controller-cert-renewal.timer
+          if the 2.0 package has it. For a container, run `docker compose up -d` in place of the next start or
+          restart, which would keep the old value.
+        run-on: the controller's host
+        warning: >-
+          you must then renew the certificates yourself within a year, or peers and clients will reject the
+          controller.
+
+  - id: recipe-controller-certificate
+    title: Reissue a controller's certificates
+    purpose: repair
+    summary: Issue new server and client certificates from the same CA, install them and restart the controller.
+    requires:
+      - >-
+        If the certificates have only expired, try `zlog rules show recipe-renew-certificates` first. With Helm, always
+        use that, because cert-manager owns them.
+      - If the controller has a different root CA from the cluster, use `zlog rules show recipe-change-ca` instead.
+      - >-
+        Locate the CA. In a package or image, PKI_ROOT is /var/lib/ziti-controller/pki or /ziti-controller/pki, CA_NAME
+        is `intermediate`, and both keys are named `server`.
+      - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
+      - If an `identity` under `web` names other files, reissue those too, from their own CA.
+    steps:
+      - do: >-
+          Confirm that the CA's `keys` directory has this controller's keys. If not, copy them there under unused names,
+          or replace a lost one with `ziti pki create key` and install it.
+        run-on: the host that holds the CA
+        warning: on another controller's host, `server` and `client` are that controller's keys. Do not use or replace them.
+      # The controller's ID is the common name of identity.cert, which may be this certificate.
+      - do: >-
+          Issue the server certificate with its current SANs and any missing ones, listing IP SANs in `IP_ADDRESSES`.
+          If the CA has no trust domain, give `--spiffe-id` the full URI (CLI 1.2.1 or later). Omit that flag only for a
+          standalone controller that needs no SPIFFE ID.
+        command: '@pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-server --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|its ID in the member list (any name if standalone)}'
+        run-on: the host that holds the CA
+        warning: peers reject a CA that they do not trust, and a member whose ID changes.
+      - do: If `identity.cert` is a separate file, issue that client certificate with the same `--spiffe-id`.
+        command: '@pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-client --client-name {id|its ID in the member list (any name if standalone)} --spiffe-id controller/{id|its ID in the member list (any name if standalone)}'
+        run-on: the host that holds the CA
+      - do: >-
+          Replace the server certificate. The new chain files are in the CA's `certs` directory; if that is on another
+          host, copy them here first.
+        command: '@replace-file "${NEW_CERT:?the path of NEW_NAME-server.chain.pem}" "${CERT:?the identity.server_cert path}"'
+        run-on: '{node|the affected host}'
+        warning: >-
+          run this only on the controller that the certificate names, which may load it immediately. The old file is
+          kept with a suffix such as `.~1~`.
+      - do: If you issued a client certificate, replace that too.
+        command: '@replace-file "${NEW_CLIENT_CERT:?the path of NEW_NAME-client.chain.pem}" "${CLIENT_CERT:?the identity.cert path}"'
+        run-on: '{node|the affected host}'
+      - recipe: recipe-keep-certificates
+      - do: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: '{node|the affected host}'
+        warning: >-
+          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
+          is back.
+        impact: stop
+        member: '{node}'
+      - do: Confirm that both certificates expire in the future and have the intended SANs.
+        command: '@read-file "${CERT:?the identity.server_cert path}" | openssl x509 -noout -enddate -ext subjectAltName && @read-file "${CLIENT_CERT:?the identity.cert path}" | openssl x509 -noout -enddate -ext subjectAltName'
+        run-on: '{node|the affected host}'
+
+  - id: recipe-change-ca
+    title: Reissue a controller's PKI under the cluster's root CA
+    purpose: repair
+    summary: >-
+      Give the controller its own intermediate CA under the cluster's root, and new certificates from it. The
+      intermediate is also its enrollment signer. No other member's PKI changes.
+    requires:
+      - With Helm, cert-manager owns the certificates, so give this release the cluster's root as its issuer instead.
+      - >-
+        If this controller bootstrapped its own cluster, confirm that the other cluster has the data to keep. Otherwise,
+        change the CA of that cluster's controllers instead.
+      - >-
+        Confirm that `identity`, each `identity` under `web`, and `edge.enrollment.signingCert` name files in pki/root
+        and pki/intermediate, as a package or image does. Otherwise, adapt the paths, and point all three to the new files.
+      - >-
+        Note this controller's SANs, and the trust domain in a healthy member's SPIFFE ID. `openssl x509 -noout -ext
+        subjectAltName -in FILE` prints them.
+      - Use the ziti CLI 1.2.1 or later.
+    steps:
+      # pki/root also holds the key of that member's intermediate, which must stay behind.
+      - do: Export the cluster's root CA, and move root-ca.tar to {node|the affected host}.
+        command: 'install -m 600 /dev/null root-ca.tar && @in-controller-directory tar -C pki -cf - root/certs/root.cert root/keys/root.key root/index.txt > root-ca.tar'
+        run-on: the healthy member that holds the root key
+        warning: anyone with this file can impersonate a controller. Transfer it over SSH, and leave no copy behind.
+      - do: Unpack the root CA into a new directory.
+        command: '@in-controller-directory mkdir -m 700 pki.new && @in-controller-directory tar -C pki.new -xf - < root-ca.tar'
+        run-on: '{node|the affected host}'
+      - do: Create the controller's intermediate CA.
+        command: '@in-controller-directory ziti pki create intermediate --pki-root pki.new --ca-name root --intermediate-file intermediate --intermediate-name {id|its controller ID}-signer'
+        run-on: '{node|the affected host}'
+      - do: Issue the server certificate with the controller's current SANs, listing IP SANs in `IP_ADDRESSES`.
+        command: '@in-controller-directory ziti pki create server --pki-root pki.new --ca-name intermediate --server-file server --server-name {id|its controller ID} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}'
+        run-on: '{node|the affected host}'
+        warning: a member must keep its ID. A new controller needs an unused one, or it will displace a member.
+      - do: Issue the client certificate for the same key.
+        command: '@in-controller-directory ziti pki create client --pki-root pki.new --ca-name intermediate --key-file server --client-file client --client-name {id|its controller ID} --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}'
+        run-on: '{node|the affected host}'
+      - do: Delete the copies of the root key, which the controller does not need.
+        command: '@in-controller-directory rm pki.new/root/keys/root.key && rm root-ca.tar'
+        run-on: '{node|the affected host}'
+        warning: keep the original on the healthy member. Without it, you cannot add another controller.
+      - do: Turn off automatic renewal, which would drop the SPIFFE ID.
+        command: zlog rules show recipe-keep-certificates
+        versions: <2.0
+      - do: >-
+          If you changed the ID or the SANs, or 1.x created the root CA, turn off automatic renewal. It would restore
+          the old names or drop the SPIFFE ID.
+        command: zlog rules show recipe-keep-certificates
+        versions: '>=2.0'
+      - do: Stop the controller and switch to the new PKI. The old one is kept as pki.old.
+        command: '@stop ziti-controller && @replace-pki'
+        run-on: '{node|the affected host}'
+        warning: routers and identities that enrolled under the old root can no longer connect to this controller.
+        impact: stop
+        member: '{node}'
+      - do: If this controller bootstrapped its own cluster, reset it and add it in place of the next two steps.
+        command: zlog rules show recipe-fresh-data
+        warning: >-
+          anything that exists only on this controller will be lost. Never add it with its own data; Raft cannot merge
+          two histories.
+      - do: Start the controller.
+        command: '@start ziti-controller'
+        run-on: '{node|the affected host}'
+      - do: If the controller is uninitialized and not yet a member, add it.
+        command: zlog rules show recipe-add-member
+      - do: Re-enroll any routers and identities that enrolled under the old root. For a router, follow this procedure.
+        command: zlog rules show recipe-enrol-router
+        warning: re-enrolling invalidates the current certificate immediately.
+      - do: Confirm that the controller is listed as connected.
+        command: '@cluster list'
+        run-on: the leader, as root
