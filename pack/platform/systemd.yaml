@@ -12,6 +12,7 @@ signatures:
     texts:
       - Start request repeated too quickly. # systemd 252
       - Failed with result 'start-limit-hit' # systemd 252
+      - 'Active: failed (Result: start-limit-hit) since %s' # systemctl status
     meaning: >-
       The service was started too often in a short time, so systemd has stopped restarting it. If the process failed,
       its error is earlier in the log.
@@ -91,6 +92,8 @@ signatures:
     operation: stay running
     texts:
       - Failed with result 'exit-code' # systemd 252
+      - 'Active: failed (Result: exit-code) since %s' # systemctl status
+      - 'Active: activating (auto-restart) (Result: exit-code) since %s' # systemctl status
       - Failed to start ziti-%s.service # systemd 252
       - Failed to start ziti-%s.service - %s # systemd 252, with the unit's description
       - Failed to start OpenZiti %s # systemd before 249, with the units of the packages
@@ -187,6 +190,8 @@ signatures:
     texts:
       - A process of this unit has been killed by the OOM killer # systemd 252
       - Failed with result 'oom-kill' # systemd 252
+      - 'Active: failed (Result: oom-kill) since %s' # systemctl status
+      - 'Active: activating (auto-restart) (Result: oom-kill) since %s' # systemctl status
       - 'Out of memory: Killed process %s(ziti' # Linux kernel
       - 'Memory cgroup out of memory: Killed process %s(ziti' # Linux kernel
     meaning: Each kill drops all connections of the process.
