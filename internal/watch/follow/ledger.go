@@ -160,6 +160,7 @@ func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver
 		return nil
 	case x == nil:
 		x = l.add(d.ID)
+	case x.failsAgain(d):
 	case x.endedAfter(d) || !newest.After(x.Newest.Time):
 		return nil
 	case d.Role == diagnosis.Transient && !x.hasRecurred(d):
@@ -298,6 +299,13 @@ func (inc *Incident) endWith(o *diagnosis.Occurrence) Event {
 }
 
 func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().Format(time.TimeOnly) }
+
+// failsAgain reports whether d is ongoing, with a failure since inc was resolved. The lines that it quotes may all be
+// older, as when a backend that refused connections now resets them.
+func (inc *Incident) failsAgain(d *diagnosis.Diagnosis) bool {
+	resolvedAt := later(inc.Last.Last.Time, inc.Last.Until.Time)
+	return d.Status == diagnosis.Ongoing && d.Last.Sub(resolvedAt) > event.Simultaneous
+}
 
 // endedAfter reports whether d is over and has no failure since inc was resolved. Its rule and the lines that it quotes
 // can still change.

@@ -79,6 +79,20 @@ func TestLedger_Observe(t *testing.T) {
 	}
 }
 
+// A backend refuses connections until second 60, and then resets them. The finding keeps quoting the refusals.
+func TestLedger_ReopensIncidentThatFailsAgain(t *testing.T) {
+	for lastFailure, wantOpen := range map[int]bool{60: false, 400: true} {
+		l, d := NewLedger(), diagnosisAt("a", 60)
+		d.Status, d.Last.Time, d.Until.Time = diagnosis.Resolved, at(60), at(60)
+		l.Observe(one(d), func(*diagnosis.Diagnosis) string { return "recovered" }, at(70))
+		d.Status, d.Last.Time, d.Until.Time = diagnosis.Ongoing, at(lastFailure), time.Time{}
+		l.Observe(one(d), func(*diagnosis.Diagnosis) string { return "" }, at(400))
+		if l.AnyOpen() != wantOpen {
+			t.Errorf("last failure at second %d: open=%v, want %v", lastFailure, l.AnyOpen(), wantOpen)
+		}
+	}
+}
+
 func one(d diagnosis.Diagnosis) []diagnosis.Diagnosis { return []diagnosis.Diagnosis{d} }
 
 func TestLedger_CitedLines(t *testing.T) {
