@@ -1,12 +1,10 @@
 package e2e
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +13,7 @@ import (
 
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/analysistest"
 )
 
 // A rowFixture is some logs whose diagnosis depends on one row of a decision table. See testdata/rows/README.md.
@@ -100,65 +99,6 @@ func (f rowFixture) files(t *testing.T, messages map[string]string) map[string]s
 			files[name] = string(data)
 		}
 	}
-	for i, node := range slices.Sorted(maps.Keys(f.Logs)) {
-		delay := time.Duration(i) * time.Millisecond // so that no log is a copy of another
-		for part := range strings.SplitSeq(strings.Join(f.Logs[node], "\n"), "\nclock set back\n") {
-			files[node+".log"] += expandEntries(t, strings.Split(part, "\n"), messages, delay)
-		}
-	}
+	maps.Copy(files, analysistest.Expand(t, f.Logs, messages))
 	return files
-}
-
-// expandEntries returns the lines, in order, of entries such as "09:00..09:30/20s link-fails r2".
-func expandEntries(t *testing.T, entries []string, messages map[string]string, delay time.Duration) string {
-	t.Helper()
-	type record struct {
-		at   time.Duration
-		text string
-	}
-	var records []record
-	for _, entry := range entries {
-		words := strings.Fields(entry)
-		if len(words) < 2 || messages[words[1]] == "" {
-			t.Fatalf("%q does not name a message of messages.yaml after its time", entry)
-		}
-		text := messages[words[1]]
-		for i, argument := range words[2:] {
-			text = strings.ReplaceAll(text, "$"+strconv.Itoa(i+1), strings.ReplaceAll(argument, "_", " "))
-		}
-		from, rest, _ := strings.Cut(words[0], "..")
-		to, every, _ := strings.Cut(rest, "/")
-		step := parseRowTime(t, cmp.Or(every, "1m"))
-		for at := parseRowTime(t, from); at <= parseRowTime(t, cmp.Or(to, from)); at += step {
-			records = append(records, record{at, strings.ReplaceAll(text, "$N", strconv.Itoa(int(at.Seconds())))})
-		}
-	}
-	slices.SortStableFunc(records, func(a, b record) int { return cmp.Compare(a.at, b.at) })
-	var log strings.Builder
-	for _, r := range records {
-		stamp := time.Date(2026, 11, 22, 0, 0, 0, 0, time.UTC).Add(r.at + delay).Format("2006-01-02T15:04:05.000Z")
-		for line := range strings.SplitSeq(strings.TrimSpace(r.text), "\n") {
-			if strings.Contains(line, "$TIME") {
-				fmt.Fprintln(&log, strings.ReplaceAll(line, "$TIME", stamp))
-			} else if fields, isJSON := strings.CutSuffix(line, `"}`); isJSON {
-				fmt.Fprintf(&log, "%s\",\"time\":%q}\n", fields, stamp)
-			} else {
-				fmt.Fprintf(&log, "[%s] %s\n", stamp, line)
-			}
-		}
-	}
-	return log.String()
-}
-
-// parseRowTime parses a duration, or a time of day such as 09:00 or 09:00:30. Hours from 24 on are on later days.
-func parseRowTime(t *testing.T, text string) time.Duration {
-	t.Helper()
-	if parts := append(strings.Split(text, ":"), "0"); len(parts) > 2 {
-		text = parts[0] + "h" + parts[1] + "m" + parts[2] + "s"
-	}
-	d, err := time.ParseDuration(text)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return d
 }

@@ -1,5 +1,15 @@
 # The lines that the fixtures of this directory are made of, without their timestamps. See README.md.
 
+# Any Go program
+fatal: '{"level":"fatal","msg":"cannot sweep the spool"}'
+
+# Cluster members
+peer-connected: '{"level":"info","msg":"peer connected","peerAddr":"tls:$1.test:6262","peerId":"$1"}'
+peer-fails: '{"level":"error","msg":"failed to heartbeat to","peer":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
+elected: '{"level":"info","msg":"entering leader state"}'
+leaderless: '{"level":"warning","msg":"cluster running without leader for longer than configured threshold","timeSinceLeader":"60s"}'
+other-cluster: '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:$1.test:6262: local cluster id aaaa1111 doesn''t match peer cluster id bbbb2222)"}'
+
 # Controllers
 controller-starts: '{"level":"info","msg":"starting ziti-controller","nodeId":"$1","version":"v1.6.8"}'
 controller-runs: '{"level":"info","index":"$N","msg":"apply log with type *model.UpdateTerminatorCmd"}'
@@ -89,6 +99,7 @@ bind-rejected: 'WARN ziti-sdk:bind.c:321 bind_service() server[0.1]($1) not auth
 dial-arrives: 'INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[$1] client[anna] dst_addr[tcp:$1.test:80]: incoming connection'
 source-rejected: 'ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[$1], client[anna] client requested source IP 10.9.9.9 is not allowed'
 backend-fails: 'ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[$1] client[anna] client_src_addr[tcp:100.64.0.1:$N]: connect to $1.test:80 failed: $2'
+backend-resets: 'WARN ziti-sdk:conn_bridge.c:522 on_input() br[1.$N] err = -104'
 dial-fails: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=$2'
 no-terminator: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=service id-$1 has no terminators'
 no-edge-router: 'WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.$N/x/Connecting]($1) connect timeout: no suitable edge router for service[$1]'
