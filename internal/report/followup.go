@@ -35,6 +35,9 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOpt
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
 	all := slices.Concat(f.Findings, f.New)
 	mark, head := followUpHeadline(all)
+	if f.Inconclusive != "" {
+		mark, head = summary.StatusInconclusive, head+", but these logs do not rule out another"
+	}
 	if o.Quiet {
 		p.quietHeadline(mark, head, "")
 		return p.flush(w, o)
@@ -51,6 +54,10 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOpt
 				p.followUpFinding(clock, statusSymbols[kind.status], kind.label, &x)
 			}
 		}
+	}
+	if f.Inconclusive != "" {
+		p.blank()
+		p.wrapped(indentBy(0), "Run zlog without --after to see what these logs leave open.", dim)
 	}
 	return p.flushWithSources(w)
 }

@@ -256,6 +256,7 @@ diagnoses:
     resolved-headline: "{node} could not resolve a peer's advertise address"
     kind: fault
     severity: error
+    ends-with-activity: true
     summary: DNS resolution of {dial.address} fails on {node}.
     cause: The peer is unreachable from that host until the name resolves.
     resolved-summary: '{node} could not reach the peer at {dial.address} while its name did not resolve.'
@@ -291,6 +292,7 @@ diagnoses:
     kind: fault
     routine: true
     severity: error
+    ends-with-activity: true
     summary: The cluster lists {change.member} at {change.old}, but it is now at {change.new}.
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     resolved-summary: The cluster kept dialing {change.member} at {change.old}, where it could no longer be reached.

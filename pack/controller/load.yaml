@@ -224,6 +224,7 @@ diagnoses:
     title: Controller is rate-limiting writes
     kind: fault
     severity: warning
+    ends-with-activity: true
     retried: {}
     summary: '{node} rejected data model updates because its queue was full, and logged {rejected.count} such errors.'
     remedy:

@@ -198,6 +198,7 @@ diagnoses:
     resolved-headline: 'The cluster lost quorum for {duration}: {missing-members}'
     kind: fault
     severity: critical
+    ends-with-activity: true
     summary: '{voter-count} {member-losses}'
     cause: Without quorum, a controller has no leader and accepts no writes, such as new terminators.
     causes:
@@ -341,6 +342,7 @@ diagnoses:
     routine: true
     kind: fault
     severity: warning
+    ends-with-activity: true
     summary: '{member-losses} {voter-count}'
     cause: A missing member serves no routers or clients, and catches up when it returns.
     causes:
@@ -429,6 +431,7 @@ diagnoses:
     resolved-headline: The cluster had no leader for {duration} and has recovered
     kind: fault
     severity: error
+    ends-with-activity: true
     summary: '{node} had no leader for over a minute, so it could not accept writes.'
     cause: >-
       Electing a leader requires a connected majority. The event stream does not show why it was lost, but the
@@ -464,6 +467,7 @@ diagnoses:
     resolved-headline: A network partition cut {link.members} off from {link.others} for {duration}
     kind: fault
     severity: critical
+    ends-with-activity: true
     retried: {limit: 20s, once: true}
     summary: 'Both sides kept running, but their connections timed out or had no route. {voter-count}'
     cause: A controller that is cut off from the majority has no leader and accepts no writes.
@@ -534,6 +538,7 @@ diagnoses:
     resolved-headline: A partial network partition cut {link.members} off from {link.others} for {duration}
     kind: fault
     severity: error
+    ends-with-activity: true
     retried: {limit: 20s, once: true}
     summary: '{link.member} and {link.peer} have been out of contact for {link.for}, although both can reach other members.'
     cause: >-

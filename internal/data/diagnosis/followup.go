@@ -10,6 +10,8 @@ type FollowUp struct {
 	Until    Time              `json:"until"`   // the end of the later logs
 	Findings []FollowUpFinding `json:"findings"`
 	New      []FollowUpFinding `json:"new"` // findings that the earlier report did not have
+	// Inconclusive says why the later logs do not rule out another problem, although all findings are over.
+	Inconclusive Reason `json:"inconclusive,omitempty"`
 }
 
 // FollowUpFinding is one finding and its status in the later logs.

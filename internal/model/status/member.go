@@ -13,7 +13,11 @@ import (
 )
 
 // A Member is a controller as part of its Raft cluster.
-type Member struct{ Name string }
+type Member struct {
+	Name string
+	// NeedsPeer is set if controllers rejected each other. One that has a cluster of its own applies entries too.
+	NeedsPeer bool
+}
 
 func (m Member) stateIn(hist *history.History, since time.Time) State {
 	var seen State // by the other members
@@ -34,8 +38,12 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 	if n == nil {
 		return seen
 	}
+	own := ownState(hist, n, since)
+	if m.NeedsPeer && own.Condition == Working && !hasConnected(hist.RaftSpans(n).After(since), nodes.Never) {
+		return seen
+	}
 	// A connection is not enough if the member's own log can show more: it may have no leader, or be rejected by it.
-	if own := ownState(hist, n, since); own.Condition != Unknown || seen.Condition == Working {
+	if own.Condition != Unknown || seen.Condition == Working {
 		return own
 	}
 	return seen

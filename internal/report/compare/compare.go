@@ -1,6 +1,6 @@
 // Package compare determines from newer logs what became of the findings in an earlier report. It identifies an
 // incident by its subjects (incident.go), asks package status how those are now (proof.go), and decides its fate with
-// one table (fates.go).
+// one table (fates.go). It gives no all-clear that a diagnosis of the same logs withholds (verdict.go).
 package compare
 
 import (
@@ -60,25 +60,10 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 			})
 		}
 	}
-	f.New = append(f.New, c.unsettled(f)...)
+	if isAllClear(f) {
+		c.carryVerdict(f)
+	}
 	return f
-}
-
-// unsettled returns what fails at the end of the current logs, too briefly for a finding, if f would otherwise be an
-// all-clear.
-func (c *comparison) unsettled(f *diagnosis.FollowUp) (all []fate) {
-	isUnresolved := func(x fate) bool { return x.Status == diagnosis.StillPresent || x.Status == diagnosis.TooEarly }
-	r := c.current.Result
-	if len(f.New) > 0 || slices.ContainsFunc(f.Findings, isUnresolved) || r.Verdict == diagnosis.Healthy {
-		return nil
-	}
-	for _, tally := range r.Unrecovered {
-		all = append(all, fate{
-			ID: string(diagnosis.EndsFailing), Title: "The last dials to " + tally.Service + " failed",
-			Nodes: []string{}, Status: diagnosis.TooEarly, Wait: "Retry in a few minutes, and check again.",
-		})
-	}
-	return all
 }
 
 // currentName returns the name of an earlier node in the current logs, or "" if its log is missing. If both runs have

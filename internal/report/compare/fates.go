@@ -98,7 +98,7 @@ func (in *incident) diagnosedAsOver() *fate {
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
 		// The return of one member, in its own log, does not show that the cluster is whole.
 		isOtherMembersView := in.was.Members != nil && len(in.nodes) == 0 && len(in.current.Result.Nodes) == 1
-		isProof := d.ID == in.was.ID || !in.needsRepair() && !isOtherMembersView
+		isProof := d.ID == in.was.ID || !in.outlastsActivity() && !isOtherMembersView
 		hasFailedSince := in.endsFailing() && in.state.Line.LastAt.After(d.Until.Time)
 		return isProof && !hasFailedSince && lastSeen(in.was).Sub(d.Until.Time) <= event.Simultaneous
 	})
@@ -107,7 +107,7 @@ func (in *incident) diagnosedAsOver() *fate {
 	}
 	for _, name := range d.Identity().Services { // the earlier report may have aliases
 		state := status.Of(in.current.History, status.Service{Name: name}, lastSeen(d))
-		if state.Condition == status.Working && !in.needsRepair() {
+		if state.Condition == status.Working && !in.outlastsActivity() {
 			return &fate{Status: diagnosis.Fixed, Line: in.cite(state.Line, state.Says)}
 		}
 	}
@@ -171,7 +171,8 @@ func isOpen(d *diagnosis.Diagnosis) bool { return d.Status != diagnosis.Resolved
 // It does not apply to dials, because users may have given up.
 func (in *incident) attemptsStopped() *fate {
 	mayPersist := in.sequel(isOpen) != nil || in.state.Condition == status.Failing
-	if mayPersist || in.needsRepair() || len(in.identity.Services) > 0 {
+	outlastsItsErrors := in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity()
+	if mayPersist || outlastsItsErrors || len(in.identity.Services) > 0 {
 		return nil
 	}
 	overdue, isSteady := health.Overdue(in.was.Count, lastSeen(in.was).Sub(in.was.From.Time))
@@ -230,6 +231,10 @@ func awaited(subject status.Subject) string {
 	case status.Connection:
 		return "a connection from " + s.From + " to " + s.To + ". Include logs that begin before the repair."
 	case status.Member:
+		if s.NeedsPeer {
+			return "a connection between " + s.Name + " and another controller, and a Raft entry that it applies. " +
+				"Make a change, and include every controller's log from before the repair."
+		}
 		return "a Raft entry that " + s.Name + " applies. Make a change, and include the log of every controller."
 	case status.Process:
 		return "a start of " + s.Node + " after which it connects and stays up for a minute."

@@ -47,6 +47,7 @@ func (in *incident) weighSubjects() {
 	}
 	var proof tally
 	switch {
+	case in.outlastsActivity():
 	case in.isAboutUnnamedPeer(): // that the observer works says nothing about its peer
 	case len(in.identity.Members) > 0:
 		proof = members
@@ -74,6 +75,28 @@ func (in *incident) weighSubjects() {
 	if in.lacking = proof.unknown; proof.allWork() {
 		in.state = proof.working[0]
 	}
+}
+
+// outlastsActivity reports whether the incident can persist while its members work. Two separate clusters each apply
+// their own entries, and so does a controller whose backups fail. Only a loss of availability cannot.
+func (in *incident) outlastsActivity() bool {
+	if rule := in.rules.Diagnosis(in.was.ID); rule != nil {
+		return rule.NeedsRepair || in.isAboutRaft(rule.EffectiveLayer()) && !rule.EndsWithActivity
+	}
+	sig := in.rules.Signature(in.was.ID)
+	if sig == nil || !in.isAboutRaft(in.rules.LayerOf(sig)) {
+		return false
+	}
+	line := &event.Match{Effect: sig.Effect}
+	if raftlog.ShowsNoLeader(line) || raftlog.ShowsLostContact(line) {
+		return false
+	}
+	retry := in.rules.RetrySettings(sig) // a failure that is retried is logged for as long as it lasts
+	return retry == nil || retry.Once
+}
+
+func (in *incident) isAboutRaft(layer rules.Layer) bool {
+	return layer == rules.RaftLayer && len(in.identity.Members) > 0
 }
 
 // isAboutUnnamedPeer reports whether the incident is a controller's complaint about a member that no line names.
@@ -156,8 +179,9 @@ func (in *incident) connections() (all []status.Subject) {
 }
 
 func (in *incident) members() (all []status.Subject) {
+	wasRejected := rules.Layer(in.was.Layer) == rules.TrustLayer && len(in.identity.Members) > 1
 	for _, name := range in.identity.Members {
-		all = append(all, status.Member{Name: name})
+		all = append(all, status.Member{Name: name, NeedsPeer: wasRejected})
 	}
 	return all
 }

@@ -1,0 +1,170 @@
+package status_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/status"
+	"zlog/internal/pipeline/analysistest"
+)
+
+// A row is some logs, and what they show about a subject after 09:00: "works TIME: TEXT", "fails TIME: TEXT" or "".
+type row struct{ name, logs, want string }
+
+func check(t *testing.T, subject status.Subject, rows ...row) {
+	t.Helper()
+	verbs := map[status.Condition]string{status.Working: "works", status.Failing: "fails"}
+	for _, r := range rows {
+		got, state := "", status.Of(analysistest.Analyze(t, r.logs).History, subject, analysistest.At(t, "09:00"))
+		if state.Condition != status.Unknown {
+			got = verbs[state.Condition] + state.Line.LastAt.Format(" 15:04: ") + state.Says
+		}
+		if got != r.want {
+			t.Errorf("%s: got %q, want %q", r.name, got, r.want)
+		}
+	}
+}
+
+const (
+	host       = "db1: 07:00 tunneler-starts db1 er1, 10:00 tunneler-runs, "
+	client     = "anna: 07:00 tunneler-starts anna er1, 10:00 tunneler-runs, "
+	router     = "er1: 07:00 router-starts er1, "
+	controller = "ctrl1: 07:00 controller-starts ctrl1, "
+)
+
+func TestOf_Service(t *testing.T) {
+	const (
+		refused    = " backend-fails wiki connection_refused"
+		terminator = controller + "09:10 terminator-created er1 wiki"
+	)
+	check(t, status.Service{Name: "wiki"},
+		row{"a dial arrives", host + "09:05 dial-arrives wiki", "works 09:05: A dial to wiki succeeded"},
+		row{"it arrived earlier", host + "08:55 dial-arrives wiki", ""},
+		row{"it is for another service", host + "09:05 dial-arrives crm", ""},
+		row{"the next fails", host + "09:05 dial-arrives wiki, 09:15" + refused, "fails 09:15: A dial to wiki failed"},
+		row{"one follows a failure", host + "09:05" + refused + ", 09:15 dial-arrives wiki", "works 09:15: A dial to wiki succeeded"},
+		row{"the failure is earlier", host + "08:55" + refused, ""},
+		row{"a terminator alone", terminator, ""},
+		row{"a terminator that was missing", terminator + ", 09:08 circuit-fails wiki", "works 09:10: Service wiki got a terminator"},
+	)
+	check(t, status.Service{Name: "wiki", LackedHost: true},
+		row{"a terminator is created", terminator, "works 09:10: Service wiki got a terminator"},
+		row{"a dial fails after it", terminator + ", 09:20 circuit-fails wiki", "fails 09:20: A dial to wiki failed"},
+	)
+	check(t, status.Service{Name: "wiki", LackedHost: true, NeedsDial: true}, row{"only a dial counts", terminator, ""})
+	check(t, status.Service{Name: "wiki", Clients: []string{"ben", "anna"}},
+		row{"its client dials", client + "07:01 intercepts wiki; " + host + "09:05 dial-arrives wiki", "works 09:05: A dial to wiki succeeded"},
+		row{"one fails, and the other dials later", "ben: 07:00 tunneler-starts ben er1, 09:03 dial-fails wiki invalid_session; " +
+			client + "07:01 intercepts wiki; " + host + "09:05 dial-arrives wiki", "fails 09:03: A dial to wiki failed"},
+	)
+	check(t, status.Service{Name: "wiki", Clients: []string{"ben"}}, row{"another client dials", host + "09:05 dial-arrives wiki", ""})
+}
+
+func TestDialed_NeedsADial(t *testing.T) {
+	for logs, want := range map[string]bool{
+		host + "09:05 dial-arrives wiki":                                           true,
+		controller + "09:08 circuit-fails wiki, 09:10 terminator-created er1 wiki": false,
+	} {
+		if got := status.Dialed(analysistest.Analyze(t, logs).History)("wiki", nil); got != want {
+			t.Errorf("%s: got %v, want %v", logs, got, want)
+		}
+	}
+}
+
+func TestOf_Connection(t *testing.T) {
+	const lost = router + "09:04 control-lost ctrl1, 09:04:10 control-fails ctrl1 i/o_timeout"
+	const down = "fails 09:04: er1 is not connected to ctrl1"
+	check(t, status.Connection{Kind: diagnosis.ControlChannel, From: "er1", To: "ctrl1"},
+		row{"its retries fail", lost, down},
+		row{"the router reconnects", lost + ", 09:05 control-back ctrl1", "works 09:05: er1 connected to ctrl1"},
+		row{"it reconnects to another controller", lost + ", 09:05 control-back ctrl2", down},
+		row{"only the controller logs the reconnect", lost + "; " + controller + "09:06 router-accepted er1", "works 09:06: er1 connected to ctrl1"},
+		row{"the controller's line is older", lost + "; " + controller + "09:01 router-accepted er1", down},
+		row{"the controller accepts another router", controller + "09:06 router-accepted er2", ""},
+		row{"it connected earlier", router + "08:55 control-back ctrl1", ""},
+		row{"it failed earlier", router + "08:55 control-lost ctrl1", ""},
+		row{"a shutdown closes it", router + "09:05 router-stops, 09:05 control-lost ctrl1", ""},
+		row{"the router does not name its controller", "er1: 09:05 router-starts er1", "works 09:05: er1 connected to ctrl1"},
+	)
+	check(t, status.Connection{Kind: diagnosis.RouterLink, From: "er1", To: "er2"},
+		row{"the link is registered", router + "09:05 link-back er2", "works 09:05: er1 connected to er2"},
+		row{"another link is", router + "09:05 link-back er3", ""},
+		row{"a control channel is no link", "er1: 09:05 router-starts er1", ""},
+	)
+	check(t, status.Connection{Kind: diagnosis.Authentication, From: "anna", To: "ctrl1"},
+		row{"the client authenticates", "anna: 09:05 tunneler-starts anna er1", "works 09:05: anna authenticated"},
+		row{"another client does", "ben: 09:05 tunneler-starts ben er1", ""},
+	)
+}
+
+func TestControlChannels_ListsEachControllerOnce(t *testing.T) {
+	hist := analysistest.Analyze(t, "er1: 09:00 control-lost ctrl1, 09:05 control-back ctrl1, 09:06 link-back er2").History
+	want := []status.Subject{status.Connection{Kind: diagnosis.ControlChannel, From: "er1", To: "ctrl1"}}
+	if got := status.ControlChannels(hist, "er1"); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	if got := status.ControlChannels(hist, "er2"); got != nil {
+		t.Errorf("got %v for a router without a log", got)
+	}
+}
+
+func TestOf_Process(t *testing.T) {
+	const ranWell = " started, stayed up and did its work"
+	check(t, status.Process{Node: "er1"},
+		row{"it starts, connects and stays up", "er1: 09:05 router-starts er1, 09:10 router-runs", "works 09:05: er1" + ranWell},
+		row{"it has only just started", "er1: 09:05 router-starts er1, 09:05:20 router-runs", ""},
+		row{"it is idle while another log continues", "er1: 09:05 router-starts er1; " + controller + "09:10 controller-runs", "works 09:05: er1" + ranWell},
+		row{"it is stopped right away", "er1: 09:05 router-starts er1, 09:05:10 router-stops; " + controller + "09:10 controller-runs", ""},
+		row{"it never connects", "er1: 09:05 router-starts-alone er1 7; " + controller + "09:10 controller-runs", ""},
+		row{"it started earlier", router + "09:10 router-runs", ""},
+		row{"it crashes", router + "09:05 fatal", "fails 09:05: er1 exited abnormally"},
+		row{"it crashed earlier", router + "08:55 fatal", ""},
+		row{"a crash loop starts it again", "er1: 09:05..09:05:50/5s router-starts er1, 09:05:01..09:05:46/5s fatal", "fails 09:05: er1 keeps exiting"},
+		row{"that loop was earlier", "er1: 08:05..08:05:50/5s router-starts er1, 08:05:01..08:05:46/5s fatal", ""},
+		row{"its log is missing", controller + "09:10 controller-runs", ""},
+	)
+	const started = router + "09:10 router-runs; ctrl1: 09:05 controller-starts ctrl1"
+	check(t, status.Process{Node: "ctrl1"},
+		row{"a controller is elected", started + ", 09:05:03 elected", "works 09:05: ctrl1" + ranWell},
+		row{"it accepts a router", started + ", 09:07 router-accepted er1", "works 09:05: ctrl1" + ranWell},
+		row{"it only stays up", started, ""},
+	)
+}
+
+func TestGoodStarts_OmitsThoseThatFailed(t *testing.T) {
+	hist := analysistest.Analyze(t, "er1: 08:00 router-starts er1, 08:00:05 fatal, 09:00 router-starts er1, 09:10 router-runs").History
+	want := []time.Time{analysistest.At(t, "09:00")}
+	if got := status.GoodStarts(hist, "er1"); !slices.EqualFunc(got, want, time.Time.Equal) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestOf_Member(t *testing.T) {
+	const (
+		own         = "ctrl2: 07:00 controller-starts ctrl2, 07:01 peer-connected ctrl1, "
+		peer        = controller + "07:00:05 elected, 07:01 peer-connected ctrl2, "
+		unreachable = peer + "09:02..09:10/20s peer-fails ctrl2 connection_refused"
+		applied     = "works 09:05: ctrl2 applied a Raft entry"
+	)
+	check(t, status.Member{Name: "ctrl2"},
+		row{"it applies an entry", own + "09:05 controller-runs", applied},
+		row{"it did so earlier", own + "08:55 controller-runs", ""},
+		row{"it then has no leader", own + "09:05 controller-runs, 09:10..09:15 leaderless", "fails 09:15: ctrl2 has no leader"},
+		row{"it had none before", own + "09:01..09:04 leaderless, 09:05 controller-runs", applied},
+		row{"an election ends that", own + "09:01..09:04 leaderless, 09:05 elected", ""},
+		row{"it then crashes", own + "09:05 controller-runs, 09:10 fatal", "fails 09:10: ctrl2 exited abnormally"},
+		row{"it crashed earlier", own + "08:10 fatal", ""},
+		row{"a peer reaches it, and its log is missing", peer + "08:58 peer-fails ctrl2 EOF, 09:05 peer-connected ctrl2", "works 09:05: ctrl1 reached ctrl2"},
+		row{"its log shows no entry since", peer + "08:58 peer-fails ctrl2 EOF, 09:05 peer-connected ctrl2; " + own + "08:55 controller-runs", ""},
+		row{"the peer reaches another member", peer + "09:05 peer-connected ctrl3", ""},
+		row{"a peer fails after its last entry", unreachable + "; " + own + "09:01 controller-runs", "fails 09:10: ctrl1 cannot reach ctrl2"},
+	)
+	const restarted = "ctrl2: 09:02 controller-starts ctrl2, 09:05 controller-runs"
+	check(t, status.Member{Name: "ctrl2", NeedsPeer: true},
+		row{"it applies entries on its own", restarted, ""},
+		row{"it has connected to a peer", restarted + ", 09:03 peer-connected ctrl1", applied},
+		row{"it crashes on its own", restarted + ", 09:10 fatal", "fails 09:10: ctrl2 exited abnormally"},
+	)
+}
