@@ -56,7 +56,7 @@ func answerText(res *diagnosis.Result) string {
 		texts = append(texts, row.Title)
 	}
 	for _, s := range a.Steps {
-		texts = append(texts, s.Instruction(), s.Command)
+		texts = append(texts, s.Instruction(), s.Command, s.Write, s.Expect)
 	}
 	return strings.Join(texts, "\n")
 }

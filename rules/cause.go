@@ -205,8 +205,8 @@ func (l *LineContext) settle(id string, truth logic.Truth) {
 	l.settled = settled
 }
 
-// classifyCauses returns the causes that the logs point to and those that remain possible. A condition that the log
-// does not decide becomes part of the cause's text. If other lines refute all causes but one, that one is confirmed.
+// classifyCauses returns the causes that the logs point to and those that remain possible. An open program or platform
+// becomes part of the cause's text. If other lines refute all causes but one, that one is confirmed.
 func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause) {
 	var hasRefuted, hasOpen bool
 	alone := *l
@@ -219,6 +219,9 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 			continue
 		}
 		hasOpen = hasOpen || open.clause() != ""
+		if !open.leaveToReader() {
+			continue
+		}
 		c.Cause, c.Confirmed, c.ConfirmedBy = open.prefixWithConditions(c.Cause), truth == logic.Yes, nil
 		c.If = &Guard{State: copyOf(c.If).State}
 		if !l.canRunCommandsIn(c.Check) {

@@ -99,6 +99,7 @@ func stepTexts(steps []RemediationStep) []string {
 	var texts []string
 	for _, st := range steps {
 		texts = append(texts, st.Do, st.Command, st.RunOn, st.Warning, st.Member, st.LastResort)
+		texts = append(texts, st.Case, st.Write, st.Expect)
 		texts = append(texts, st.With.values()...)
 	}
 	return texts

@@ -56,8 +56,8 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 			c.fail(p, id, "%s: a step needs do or recipe", key)
 		case t.Recipe == "" && len(t.With) > 0:
 			c.fail(p, id, "%s: with is allowed only together with recipe", key)
-		case t.Recipe == "":
-		case t.Command+t.RunOn+t.Member+string(t.Impact) != "":
+		case t.Recipe == "", t.Recipe == InnerError:
+		case t.Command+t.Write+t.Expect+t.RunOn+t.Member+string(t.Impact) != "":
 			c.fail(p, id, "%s: a step with recipe may only add do, warning, with, versions and conditions", key)
 		case r == nil:
 			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
@@ -95,7 +95,7 @@ func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) 
 		names[name], names[head] = true, true
 	}
 	for _, t := range r.Steps.Get() {
-		for _, text := range append([]string{t.Do, t.Command, t.RunOn, t.Warning, t.Member}, t.With.values()...) {
+		for _, text := range stepTexts([]RemediationStep{t}) {
 			for _, name := range placeholderNames(text) {
 				use(name)
 			}

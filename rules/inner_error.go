@@ -110,23 +110,13 @@ func letterRuns(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return r < 'a' || r > 'z' })
 }
 
-// mayLeaveDamage reports whether a failure may need the rule's repairs whatever caused it: nothing retries it, and
-// some step is drastic, such as a restart or a new enrollment.
-func (s *Set) mayLeaveDamage(sig *Signature, steps []RemediationStep) bool {
-	return s.RetrySettings(sig) == nil && slices.ContainsFunc(steps, func(st RemediationStep) bool {
-		return st.Warning != "" || st.Impact != "" || st.Recipe != ""
-	})
-}
-
-// adviseOnKnownError returns the steps of a reason, and those of the wrapper that hold whatever the cause is.
-func (l *LineContext) adviseOnKnownError(ofReason []diagnosis.Step, own []RemediationStep) []diagnosis.Step {
-	return slices.Concat(ofReason, l.fillFromLine(generic.Filter(own, fitsAnyError), l.value))
-}
-
 // adviseOnUnknownError returns the steps of a wrapper up to the first repair that presumes a cause, since the later
 // steps may depend on that repair. The steps for any unknown error take their place.
 func (l *LineContext) adviseOnUnknownError(own []RemediationStep) []diagnosis.Step {
 	end := firstPresumingRepair(own)
+	if end == len(own) && slices.ContainsFunc(own, isRepair) { // the reader decides whether its repairs apply
+		return l.fillFromLine(own, l.value)
+	}
 	kept := slices.Concat(own[:end], generic.Filter(own[end:], fitsAnyError))
 	return slices.Concat(l.fillFromLine(kept, l.value), l.set.UnknownErrorSteps(l.program))
 }
@@ -137,7 +127,7 @@ func firstPresumingRepair(steps []RemediationStep) int {
 	i := slices.IndexFunc(steps, func(st RemediationStep) bool {
 		return st.Purpose == diagnosis.ToRepair && !st.isFor(AnyCause)
 	})
-	if i < 0 || steps[i].isConditional() {
+	if i < 0 || steps[i].isConditional() || steps[i].Case != "" {
 		return len(steps)
 	}
 	return i

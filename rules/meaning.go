@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -29,6 +28,8 @@ type Meaning struct {
 	Remedy       string // advice in prose, for a signature without steps
 	SeeAlso      string
 	References   []string
+
+	RepairsConfirmedCause bool // the logs confirm a cause of the signature, and Steps repair it
 }
 
 // Meaning explains a record. It returns nil if neither the message nor its error is known.
@@ -122,8 +123,8 @@ func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
 	return r
 }
 
-// Describe combines a signature and a reason, either of which may be nil. The steps for a confirmed cause come first,
-// and those for an error that does not say what is wrong are needed only if the signature has no fix.
+// Describe combines a signature and a reason, either of which may be nil. Only one of them supplies the steps; see
+// chooseAdviser.
 func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
 	if sig != nil {
@@ -144,9 +145,6 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		at.settle(string(ErrorUnknown), logic.No)
 		if r.Passing && s.hasSpecificError(at.Text) { // each platform has its own words for a failed connection
 			at.reason = strings.ToLower(r.Summary)
-		}
-		if slices.ContainsFunc(steps, func(st RemediationStep) bool { return st.isFor(PeerErrorUnknown) }) {
-			at.settle(string(PeerErrorUnknown), logic.No) // asking once is enough
 		}
 	}
 	if sig == nil {
@@ -177,51 +175,8 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	}
 	at.fillChecks(confirmed, sig.Steps.Get())
 	at.fillChecks(possible, sig.Steps.Get())
-	at.addAdvice(m, confirmed, possible, namesCause)
+	at.advise(m, claim{sig: sig, confirmed: confirmed, possible: possible, reasonNamesCause: namesCause})
 	return m
-}
-
-// addAdvice adds the causes and steps of the signature of m to those of its reason, as far as the line's innermost
-// error leaves room for them. namesCause is set if the reason says what is wrong.
-func (l *LineContext) addAdvice(m *Meaning, confirmed, possible []Cause, namesCause bool) {
-	s, sig, r := l.set, m.Signature, m.Reason
-	steps, first := l.selectSteps(l.withOwnUnit(l.offered(sig.Steps.Get())), lineAdvice)
-	inner := foreseen
-	if len(confirmed) == 0 {
-		inner = l.judgeInnerError(sig, r)
-	}
-	switch {
-	case l.hasStepForLine(steps): // the wrapper's own words choose the advice
-		if inner == unknownCause {
-			possible = l.suggestedCauses(sig)
-		}
-	case inner == foreseen:
-	case len(possible) == 0: // the steps of a rule without causes presume none
-	case s.mayLeaveDamage(sig, steps):
-		possible = nil
-	case inner == unknownCause:
-		m.Steps = l.adviseOnUnknownError(steps)
-		return
-	case len(m.Steps) > 0:
-		m.Steps = l.adviseOnKnownError(m.Steps, steps)
-		return
-	}
-	m.Causes = slices.Concat(confirmed, m.Causes, possible)
-	// A confirmed cause that brings its own fix excludes the steps for the other causes.
-	if len(confirmed) > 0 && slices.ContainsFunc(steps[:first], s.acts) && (r == nil || r.Class == "") {
-		steps, m.Steps = append(steps[:first:first], generic.Filter(steps[first:], func(st RemediationStep) bool {
-			return st.isFor(AnyCause) || st.Purpose == diagnosis.ToConfirm
-		})...), nil
-	}
-	// For a TLS failure, the reason knows what is wrong with the certificate and the signature does not.
-	explainsError := slices.ContainsFunc(confirmed, func(c Cause) bool { return !c.Requires("tls" + stageSuffix) })
-	if explainsError || !namesCause && !sig.Symptom {
-		first = len(steps)
-	}
-	if r != nil && !namesCause && !sig.Symptom && slices.ContainsFunc(steps, s.acts) {
-		m.Steps = nil // they would only repeat the rule's
-	}
-	m.Steps = slices.Concat(l.fillFromLine(steps[:first], l.value), m.Steps, l.fillFromLine(steps[first:], l.value))
 }
 
 // summary returns the meaning of s, followed by that of its error, in the tense that suits the incident.

@@ -57,7 +57,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 		parsed, _ := ParseVersionRange(versions)
 		return parsed.Contains(version)
 	}
-	at := LineContext{set: s, Version: version, Installation: in.ID()}
+	at := LineContext{set: s, Version: version, Installation: in.ID(), isReference: true}
 	finish := func(steps []diagnosis.Step) []diagnosis.Step {
 		return slices.DeleteFunc(s.prepareUnfilledSteps(steps),
 			func(st diagnosis.Step) bool { return !applies(st.Versions) })

@@ -52,7 +52,7 @@ func (s *Set) Reasons() []*Reason {
 // ExpandSteps replaces the recipe references in list with their steps, for display without a log. Placeholders are left
 // unfilled.
 func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
-	l := &LineContext{set: s, partial: true}
+	l := &LineContext{set: s, partial: true, isReference: true}
 	list = slices.Clone(list)
 	for i, st := range list {
 		_, tests := l.judgeAll(st.For, &st)
@@ -64,14 +64,25 @@ func (s *Set) ExpandSteps(list []RemediationStep) []diagnosis.Step {
 // prepareUnfilledSteps prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
 // commands so that these are safe to paste.
 func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
+	out = diagnosis.SettleChoices(out)
 	for i := range out {
 		st := &out[i]
-		st.Do, st.Danger = stripFallbacks(st.Do), stripFallbacks(st.Danger)
+		if st.ForInnerError && st.Do == "" {
+			st.Do = "Fix the error that the message reports."
+		}
+		for _, text := range proseOf(st) {
+			*text = stripFallbacks(*text)
+		}
 		place, manner := splitRunOn(st.Machine)
 		st.SetRunOn(diagnosis.RunOn{Place: stripFallbacks(place), Manner: stripFallbacks(manner)})
 		s.setScript(st, st.Command, noValues)
 	}
 	return out
+}
+
+// proseOf returns the texts of a step that are neither a command nor a host.
+func proseOf(st *diagnosis.Step) []*string {
+	return []*string{&st.Do, &st.Danger, &st.Case, &st.RecipeCase, &st.Write, &st.Expect}
 }
 
 // stripFallbacks removes the fallback text from placeholders. An unsupplied recipe parameter becomes its fallback text
@@ -106,27 +117,41 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		used[r.ID] = true
 		inner := *l
 		inner.value, inner.Lists = t.With.valuesFrom(l.value), t.With.listsFrom(l)
-		for _, st := range inner.expand(inner.applicableSteps(r.Steps.Get()), used) {
-			open.applyTo(&st)
-			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
-			t.With.substituteInStep(&st)
-			st.Purpose, st.Risky = cmp.Or(t.Purpose, r.Purpose), t.Risky
-			st.SummaryIsConditional = t.isConditional()
-			st.Summary, st.Risk, st.Versions = t.Do, t.Warning, intersectRanges(t.Versions, st.Versions)
-			// a phrase such as "each of the others" names no member
-			if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
-				st.Impact, st.Member = "", ""
-			}
-			out = append(out, st)
-		}
+		out = append(out, t.insert(r, inner.expand(inner.applicableSteps(r.Steps.Get()), used), &open)...)
 		l.platformsOf = inner.platformsOf
 	}
 	return out
 }
 
+// insert returns the expanded steps of the recipe r as the step s includes them. open has the conditions of s that are
+// left to the reader.
+func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard) []diagnosis.Step {
+	steps = diagnosis.SettleChoices(steps)
+	for i, st := range steps {
+		inner := st.Case
+		st = st.WithoutCase()
+		open.unstatedIn(s.Case).applyTo(&st)
+		st = st.WithCase(inner)
+		s.With.substituteInStep(&st)
+		st.Versions = intersectRanges(s.Versions, st.Versions)
+		// a phrase such as "each of the others" names no member
+		if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
+			st.Impact, st.Member = "", ""
+		}
+		// The confirmation at the end of a recipe is that of the plan, so a summary shows it too.
+		if confirmsPlan := i == len(steps)-1 && st.Purpose == diagnosis.ToConfirm && s.Case == ""; !confirmsPlan {
+			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
+			st.Purpose, st.Risky = cmp.Or(s.Purpose, r.Purpose, st.Purpose), s.Risky
+			st.Summary, st.Risk, st.RecipeCase, st.SummaryIsConditional = s.Do, s.Warning, s.Case, s.isConditional()
+		}
+		steps[i] = st.WithCase(s.Case)
+	}
+	return steps
+}
+
 // substituteInStep applies substitute to each text of a step.
 func (ts Terms) substituteInStep(st *diagnosis.Step) {
-	for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
+	for _, text := range append(proseOf(st), &st.Command, &st.Machine, &st.Member) {
 		*text = ts.substitute(*text)
 	}
 }
@@ -228,7 +253,9 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	out := l.expand(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
-		st.Do, st.Danger = Fill(st.Do, inProse), Fill(st.Danger, inProse)
+		for _, text := range proseOf(st) {
+			*text = Fill(*text, inProse)
+		}
 		st.SetRunOn(FillRunOn(st.Machine, value, l.Lists))
 		st.Summary, st.Risk = Fill(st.Summary, inSummary), Fill(st.Risk, inSummary)
 		l.set.setScript(st, st.Command, value)

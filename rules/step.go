@@ -23,6 +23,10 @@ type RemediationStep struct {
 	Recipe   string               `yaml:"recipe"`         // a recipe to insert, which Do and Warning summarize
 	With     Terms                `yaml:"with"`           // values for the recipe's placeholders
 
+	Case   string `yaml:"case" json:",omitempty"`   // makes it an alternative: a condition, "to ..." or "otherwise"
+	Write  string `yaml:"write" json:",omitempty"`  // lines to put in a file
+	Expect string `yaml:"expect" json:",omitempty"` // the result, and what another result means
+
 	If     *Guard   `yaml:"if" json:",omitempty"`    // the programs, platforms, versions and values that it is for
 	For    []string `yaml:"for" json:",omitempty"`   // the causes that it is for: "a", "a or b", "not a"
 	Risky  bool     `yaml:"risky" json:",omitempty"` // it widens access, grants privileges or deletes something
@@ -76,15 +80,16 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 	st := diagnosis.Step{
 		Do: s.Do, Command: s.Command, Machine: s.RunOn, Danger: s.Warning, Versions: s.Versions,
 		Impact: s.Impact, Member: s.Member, Purpose: s.Purpose, Risky: s.Risky,
-		OpenPlatform: len(open.Platform) > 0, AsksRunning: s.isFor(Stopped) && !acts, AsksList: s.asksForList(),
+		OpenPlatform: len(open.Platform) > 0, AsksRunning: s.isFor(Stopped) && !acts,
 		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
-		Introduces: s.introducesRecipe(), Upgrades: strings.HasPrefix(s.Do, "Upgrade"),
+		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
+		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect,
 	}
-	open.applyTo(&st)
+	open.unstatedIn(s.Case).applyTo(&st)
 	if s.LastResort != "" {
 		st.Summary = open.prefixWithConditions(s.LastResort)
 	}
-	return st
+	return st.WithCase(s.Case)
 }
 
 // isConditional reports whether the rule leaves it to the reader whether the step applies.
@@ -108,12 +113,6 @@ func (s *RemediationStep) isFor(shared SharedCause) bool {
 	return slices.Contains(s.For, string(shared))
 }
 
-// asksForList reports whether the step runs a command whose output would decide one of its causes.
-func (s *RemediationStep) asksForList() bool {
-	return s.Purpose == diagnosis.ToCheck && strings.HasPrefix(s.Command, "ziti ") &&
-		slices.ContainsFunc(ListedCauses, func(shared SharedCause) bool { return s.refersTo(string(shared)) })
-}
-
 // cause returns the rule's own cause with an ID, or nil.
 func (s *RemediationStep) cause(id string) *Cause {
 	if i := slices.IndexFunc(s.Causes, func(c Cause) bool { return c.ID == id }); i >= 0 {
@@ -122,9 +121,10 @@ func (s *RemediationStep) cause(id string) *Cause {
 	return nil
 }
 
-// decidingCheck returns the index of the check that list[i] follows, with only risky steps in between, or -1.
+// decidingCheck returns the index of the check that list[i] follows, with only risky steps and alternatives in between,
+// or -1.
 func decidingCheck(list []RemediationStep, i int) int {
-	for i--; i >= 0 && list[i].Risky; {
+	for i--; i >= 0 && (list[i].Risky || list[i].Case != ""); {
 		i--
 	}
 	if i >= 0 && list[i].Purpose.Looks() {
@@ -164,6 +164,14 @@ func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps 
 			continue
 		}
 		st = st.withOpenTests(form.open, tests)
+		if !l.isReference && !st.If.leaveToReader() {
+			continue
+		}
+		if st.Case != "" { // alternatives keep their place
+			steps = append(steps, st.inChoice(l.decidedCase(list, i))...)
+			movable = false
+			continue
+		}
 		if !st.Risky {
 			lastCheck = i
 		}

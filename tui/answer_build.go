@@ -237,22 +237,36 @@ func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Se
 		for i, item := range s.Items {
 			lead := b.m.symbols.missing + " "
 			if s.Kind == summary.KindSteps {
-				lead = fmt.Sprintf("%d  ", i+1)
+				lead = item.Margin(1)
 			}
 			u := answerItem{key: fmt.Sprint(cmp.Or(s.Label, s.Title), i), ignorePattern: ignorePattern, step: item}
 			b.appendWrapped(&u, lead, item.Text, b.m.styles.plain.Render)
-			b.appendWrapped(&u, "", item.Check, b.m.styles.plain.Render)
+			indent := strings.Repeat(" ", width(lead))
 			if item.Warning != "" { // above the command, so that scrolling never shows the command alone
 				style := b.m.styles.warning
 				if item.LosesData {
 					style = b.m.styles.failure
 				}
-				b.appendWrapped(&u, "   ", "Warning: "+item.Warning, style.Render)
+				b.appendWrapped(&u, indent, "Warning: "+item.Warning, style.Render)
 			}
-			for _, l := range wrap(sanitize(item.Command), b.w-8) { // never truncated
-				u.lines = append(u.lines, "       "+b.m.styles.command.Render(l))
+			b.appendCode(&u, indent, item.Command)
+			if item.Write != "" {
+				b.appendWrapped(&u, indent, "Write:", b.m.styles.plain.Render)
+				b.appendCode(&u, indent, item.Write)
 			}
+			b.appendWrapped(&u, indent, item.Check, b.m.styles.plain.Render)
 			b.add(u)
+		}
+	}
+}
+
+// appendCode appends a command or the lines of a file to u. It keeps their indentation, and truncates nothing.
+func (b *answerBuilder) appendCode(u *answerItem, indent, code string) {
+	for line := range strings.Lines(code) {
+		text := strings.TrimLeft(line, " ")
+		margin := indent + "  " + line[:len(line)-len(text)]
+		for _, l := range wrap(sanitize(strings.TrimSpace(text)), max(1, b.w-1-len(margin))) {
+			u.lines = append(u.lines, margin+b.m.styles.command.Render(l))
 		}
 	}
 }

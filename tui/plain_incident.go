@@ -173,12 +173,14 @@ func describeDialPath(hops []diagnosis.Hop) string {
 // printSections prints each item after a label, so that it makes sense when read aloud on its own.
 func (p *plainSession) printSections(sections []summary.Section) {
 	for _, s := range sections {
-		for i, item := range s.Items {
+		for _, item := range s.Items {
 			label := cmp.Or(item.Label, s.Label, s.Title)
 			if s.Kind == summary.KindSteps {
-				p.printLabeled(fmt.Sprintf("%s %d", label, i+1), item.Text)
+				p.printLabeled(fmt.Sprintf("%s %d%s", label, item.Number, item.Letter()), item.Text)
 				p.printLabeled("Warning", item.Warning)
 				p.printCommand("Command", item.Command)
+				p.printCommand("Write", item.Write)
+				p.printWrapped("%s", sanitize(item.Check))
 				continue
 			}
 			p.printLabeled(label, strings.TrimSpace(item.Text+" "+item.See))

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -66,8 +65,8 @@ func briefSteps(a *summary.Answer) *briefSection {
 	}
 	s.heading = summary.StepsTitle(a.Finding)
 	m := &markdownBuilder{}
-	for i, item := range summary.StepItems(a.NextSteps()) {
-		m.writeStep(fmt.Sprintf("%d. ", i+1), item)
+	for _, item := range summary.StepItems(a.NextSteps()) {
+		m.writeStep(item)
 	}
 	if m.b.Len() > 0 {
 		s.items = []string{m.b.String()} // one item, because half of a repair can do harm

@@ -184,20 +184,9 @@ func (h *htmlPage) addRows(r *diagnosis.Result, a *summary.Answer) {
 	h.RowsImpact = a.ImpactOfAll(r)
 }
 
-// addTopSteps adds the steps of the default answer. To keep the map near the top, a command is shown only for the
-// first step and for those that refer to it.
+// addTopSteps adds the steps of the default answer.
 func (h *htmlPage) addTopSteps(a *summary.Answer) {
-	h.TopSteps = slices.Clone(a.NextSteps())
-	for i := range h.TopSteps {
-		s := &h.TopSteps[i]
-		if s.Collapsed > 0 {
-			s.Do = fmt.Sprintf("%s (%d steps).", strings.TrimRight(s.Do, ".:"), s.Collapsed)
-		}
-		mentionsCommand := strings.Contains(s.Do+s.Danger, "command")
-		if (s.Collapsed > 0 || i > 0) && !mentionsCommand {
-			s.Command = ""
-		}
-	}
+	h.TopSteps = summary.ReferToProcedure(a.NextSteps(), "in the full procedure below")
 	if len(h.TopSteps) > 0 {
 		h.StepsTitle = summary.StepsTitle(a.Finding)
 	}

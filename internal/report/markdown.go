@@ -314,7 +314,7 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 	for i, item := range s.Items {
 		switch s.Kind {
 		case summary.KindSteps:
-			m.writeStep(fmt.Sprintf("%d. ", i+1), item)
+			m.writeStep(item)
 		case summary.KindCommands:
 			m.writeCodeBlock(item.Command, "", "sh")
 			m.writeParagraphs(item.Check)
@@ -335,14 +335,28 @@ func (m *markdownBuilder) writeItems(s summary.Section) {
 	}
 }
 
-func (m *markdownBuilder) writeStep(marker string, s summary.Item) {
+func (m *markdownBuilder) writeStep(s summary.Item) {
+	marker := fmt.Sprintf("%d. ", s.Number)
 	indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
+	if s.Alternative > 0 {                     // Markdown has no lettered lists
+		marker, indent = indent+"- **"+s.Letter()+".** ", indent+"  "
+	}
+	if s.Continues {
+		marker = indent
+	}
 	m.printf("%s%s\n\n", marker, escapeProse(s.Text))
 	if s.Warning != "" {
 		m.printf("%s**Warning:** %s\n\n", indent, escapeProse(s.Warning))
 	}
 	if s.Command != "" {
 		m.writeCodeBlock(s.Command, indent, "sh")
+	}
+	if s.Write != "" {
+		m.printf("%sWrite:\n\n", indent)
+		m.writeCodeBlock(s.Write, indent, "text")
+	}
+	if s.Check != "" {
+		m.printf("%s%s\n\n", indent, escapeProse(s.Check))
 	}
 }
 

@@ -27,7 +27,7 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		}, map[string]bool{})
 		return p.flush(w, o)
 	}
-	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(proc.Steps), "step", "steps"))
+	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(diagnosis.Numbered(proc.Steps)), "step", "steps"))
 	p.ruleText(proc.Summary)
 	if len(proc.Requires)+len(proc.Setup) > 0 {
 		p.heading("Before you start", "")

@@ -181,13 +181,16 @@ func firstNonEmpty(all ...string) string {
 // formatSteps formats the steps of d as plain text.
 func formatSteps(d diagnosis.Diagnosis) string {
 	var b strings.Builder
-	for i, s := range d.Remediation {
-		fmt.Fprintf(&b, "%d. %s\n", i+1, sanitize(s.Instruction()))
-		if s.Danger != "" {
-			fmt.Fprintf(&b, "   Warning: %s\n", sanitize(summary.EnsurePeriod(s.Danger)))
+	for _, s := range summary.StepItems(d.Remediation) {
+		if s.Warning != "" {
+			s.Warning = "Warning: " + s.Warning
 		}
-		if s.Command != "" {
-			fmt.Fprintf(&b, "   %s\n", strings.ReplaceAll(sanitize(s.Command), "\n", "\n   "))
+		margin := s.Margin(1)
+		for _, text := range []string{s.Text, s.Warning, s.Command, s.Write, s.Check} {
+			for line := range strings.Lines(sanitize(text)) {
+				b.WriteString(margin + strings.TrimSuffix(line, "\n") + "\n")
+				margin = strings.Repeat(" ", len(margin))
+			}
 		}
 	}
 	return strings.TrimSpace(b.String())

@@ -19,7 +19,8 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			lead := "  - "
 			switch s.Kind {
 			case summary.KindSteps:
-				tw.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(s.Items))), i+1), item, defined)
+				tw.step("  "+item.Margin(len(fmt.Sprint(s.Items[len(s.Items)-1].Number))), item, defined)
+				continue
 			case summary.KindCommands:
 				tw.writeIndentedCommand(2, item.Command)
 			case summary.KindCauses:
@@ -44,24 +45,31 @@ func (tw *termWriter) stepList(title string, steps []diagnosis.Step) {
 	tw.sections(summary.StepList(title, steps))
 }
 
-// step writes s with its command and warning. defined records the shell variables that earlier steps explained.
+// step writes s with its warning above its command. defined records the shell variables that earlier steps explained.
 func (tw *termWriter) step(lead string, s summary.Item, defined map[string]bool) {
 	command, definitions := shortenVariables(s.Command, defined)
 	instruction := s.Text
 	if len(definitions) > 0 {
 		instruction += " Set " + textutil.And(definitions) + "."
 	}
-	if command != "" {
+	if command+s.Write != "" && s.Warning == "" {
 		instruction = strings.TrimRight(instruction, ".:") + ":"
 	}
 	tw.wrapped(span{lead, bold}, instruction, plain)
-	tw.writeIndentedCommand(len(lead)+2, command)
 	if s.Warning != "" {
 		color := yellow
 		if s.LosesData {
 			color = red
 		}
 		tw.wrapped(indentBy(len(lead)), "Warning: "+s.Warning, color)
+	}
+	tw.writeIndentedCommand(len(lead)+2, command)
+	if command != "" && s.Write != "" {
+		tw.wrapped(indentBy(len(lead)), "Write:", plain)
+	}
+	tw.writeIndentedCommand(len(lead)+2, s.Write)
+	if s.Check != "" {
+		tw.wrapped(indentBy(len(lead)), s.Check, plain)
 	}
 }
 
@@ -83,7 +91,7 @@ func shortenVariables(command string, defined map[string]bool) (short string, de
 // writeIndentedCommand writes a command of one or more lines without wrapping it.
 func (tw *termWriter) writeIndentedCommand(indent int, command string) {
 	for line := range strings.Lines(command) {
-		if line = strings.TrimSpace(line); line != "" {
+		if line = strings.TrimRight(line, " \r\n"); line != "" {
 			tw.line(indentBy(indent), span{line, cyan})
 		}
 	}

@@ -286,8 +286,8 @@ func formatSteps(list []diagnosis.Step) string {
 		if st.Command != "" {
 			text += " `" + oneLine(st.Command) + "`"
 		}
-		if st.Danger != "" {
-			text += " Warning: " + strings.TrimSuffix(oneLine(st.Danger), ".") + "."
+		for _, note := range st.Notes() {
+			text += " " + strings.TrimSuffix(oneLine(note), ".") + "."
 		}
 		out = append(out, text)
 	}

@@ -59,7 +59,7 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 			out, steps = append(out, steps[0]), steps[1:]
 			continue
 		}
-		for n < len(steps) && steps[n].Recipe != nil && *steps[n].Recipe == *recipe {
+		for n < len(steps) && steps[n].continuesRecipeOf(steps[0]) {
 			n++
 		}
 		before, reference := SummarizeRecipe(out, steps[0])
@@ -78,13 +78,17 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 	return out
 }
 
+func (s Step) continuesRecipeOf(first Step) bool {
+	return s.Recipe != nil && *s.Recipe == *first.Recipe && s.RecipeCase == first.RecipeCase
+}
+
 // SummarizeRecipe returns one step without a command in place of the recipe that st belongs to. If the last of the
 // earlier steps introduces the recipe, it becomes that summary, and is not among those before it.
 func SummarizeRecipe(earlier []Step, st Step) (before []Step, summary Step) {
 	before, summary = earlier, Step{
 		Do: cmp.Or(st.Summary, st.Recipe.Title), Danger: st.Risk, Purpose: st.Purpose,
 		Conditional: st.SummaryIsConditional,
-	}
+	}.WithCase(st.RecipeCase)
 	if last := len(earlier) - 1; last >= 0 && earlier[last].Introduces {
 		before, summary = earlier[:last], earlier[last]
 	}

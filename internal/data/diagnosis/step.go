@@ -21,20 +21,23 @@ type Step struct {
 	Impact   StepImpact `json:"takes,omitempty"`   // its impact on a cluster member, if any
 	Member   string     `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 	Purpose  Purpose    `json:"purpose,omitempty"` // what it is for; "" if its rule does not say
+	Case     string     `json:"case,omitempty"`    // the alternative that it belongs to; see WithCase
+	Write    string     `json:"write,omitempty"`   // lines to put in a file
+	Expect   string     `json:"expect,omitempty"`  // the result, and what another result means
 
 	RunOn    RunOn  `json:"-"` // the parts of Machine; see SetRunOn
 	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation
 	ReadOnly bool   `json:"-"` // its command only looks
 	// What a summary shows in place of a whole recipe or a last resort: an instruction and a warning, if any.
 	Summary, Risk string `json:"-"`
+	RecipeCase    string `json:"-"` // the alternative that its whole recipe belongs to
 	Collapsed     int    `json:"-"` // in a summary, how many steps of a recipe it stands for
 	Setup         bool   `json:"-"` // it is from a recipe that is marked once
 	OpenPlatform  bool   `json:"-"` // it is for some platforms only, and the platform is unknown
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 	StartsStopped bool   `json:"-"` // it starts the process on Machine, if that has stopped
-	AsksList      bool   `json:"-"` // it prints a list that zlog can read, and that decides a cause
-	Upgrades      bool   `json:"-"` // it asks for a newer version
+	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
 	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows
 	// Whether Do and Summary open with a condition that the reader must test.
 	Conditional, SummaryIsConditional bool `json:"-"`
@@ -136,15 +139,32 @@ func (s Step) Releases() string {
 // Instruction returns what to do, together with the host and versions:
 // "On ctrl1, stop the service (OpenZiti before 2.0)."
 func (s Step) Instruction() string {
+	if s.Case != "" && s.Location() != "" { // the reader decides first whether to go there
+		return s.opening() + ": " + LowerFirstWord(s.WithoutCase().Instruction())
+	}
 	out := strings.TrimSpace(s.Do)
 	if on := s.Location(); on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
-		r, n := utf8.DecodeRuneInString(on)
-		out = string(unicode.ToUpper(r)) + on[n:] + ", " + LowerFirstWord(out)
+		out = upperFirst(on) + ", " + LowerFirstWord(out)
 	}
 	if versions := s.Releases(); versions != "" {
 		out = strings.TrimSuffix(out, ".") + " (" + versions + ")."
 	}
 	return out
+}
+
+func upperFirst(s string) string {
+	_, n := utf8.DecodeRuneInString(s)
+	return strings.ToUpper(s[:n]) + s[n:]
+}
+
+// Notes returns the warning, the lines to write and the expected result, each with its label, for plain formats.
+func (s Step) Notes() (notes []string) {
+	for _, note := range [][2]string{{"Warning: ", s.Danger}, {"Write:\n", s.Write}, {"Expect: ", s.Expect}} {
+		if note[1] != "" {
+			notes = append(notes, note[0]+note[1])
+		}
+	}
+	return notes
 }
 
 // LowerFirstWord removes the initial capital of a sentence, unless its first word is a name such as OpenZiti or DNS.

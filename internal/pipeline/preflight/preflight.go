@@ -171,9 +171,7 @@ func addSteps(c *diagnosis.Check, set *rules.Set, joiner *evidence.Node) {
 		if step.Command != "" {
 			text = append(text, "Run: "+step.Command)
 		}
-		if step.Danger != "" {
-			text = append(text, "Warning: "+step.Danger)
-		}
+		text = append(text, step.Notes()...)
 	}
 	c.Remedy = strings.Join(text, "\n")
 }

@@ -38,6 +38,11 @@ type Item struct {
 	Command   string
 	Paste     string // Command as it is copied, with its host, versions and warning
 	Check     string // a labeled sentence: how to check a cause, or what output to expect
+	Write     string // lines to put in a file
+
+	Number      int  // of a step, or of the choice that it is part of
+	Alternative int  // its position in that choice, from 1
+	Continues   bool // it has the same number and letter as the previous step
 
 	Label  string // in a section of quotes, the kind or subject of Text
 	Source string // with Line, the log record that the item is about
@@ -64,18 +69,6 @@ func confirmation(d *diagnosis.Diagnosis) Section {
 // StepList returns a section for steps, if there are any.
 func StepList(title string, steps []diagnosis.Step) []Section {
 	return nonEmpty(Section{Kind: KindSteps, Title: title, Label: "Step", Items: StepItems(steps)})
-}
-
-// StepItems returns an item for each step.
-func StepItems(steps []diagnosis.Step) []Item {
-	var items []Item
-	for i, s := range steps {
-		items = append(items, Item{
-			Text: EnsurePeriod(s.Instruction()), Command: s.Command, Paste: s.Paste(),
-			Warning: EnsurePeriod(s.Danger), LosesData: losesData(steps[i:]),
-		})
-	}
-	return items
 }
 
 // Causes returns the possible causes of d or, if the logs establish its cause, the alternatives to that.

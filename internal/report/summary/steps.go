@@ -9,24 +9,14 @@ import (
 )
 
 // maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
-const maxInlineSteps = 2
+const maxInlineSteps = 3
 
-// longPlan is the number of steps after which the default answer has no room for optional ones.
-const longPlan = 3
-
-// NextSteps returns the steps of the default answer: every check, repair and confirmation. A long plan omits only
-// prevention, and the investigations on which no later step depends. A last resort is only referred to.
+// NextSteps returns the steps of the default answer. It omits none, but only refers to a last resort.
 func (a *Answer) NextSteps() (steps []diagnosis.Step) {
-	length := 0
-	for i, st := range a.Steps {
-		if length >= longPlan && isOptional(st, a.Steps[i+1:]) {
-			continue
-		}
-		if st.Purpose != diagnosis.ToRestore {
-			length += max(1, st.Collapsed)
-		}
+	for _, st := range a.Steps {
 		if st.IsLastResort() {
-			st = diagnosis.Step{Do: st.Summary, Summary: st.Summary, Versions: st.Versions, Purpose: st.Purpose}
+			reference := diagnosis.Step{Do: st.Summary, Summary: st.Summary, Versions: st.Versions, Purpose: st.Purpose}
+			st = reference.WithCase(st.Case)
 		}
 		steps = append(steps, st)
 	}
@@ -49,24 +39,12 @@ func ReferToProcedure(steps []diagnosis.Step, where string) []diagnosis.Step {
 // Plan returns the steps of the default answer, for a view that goes on to show the rest. a must have a finding.
 func (a *Answer) Plan() (next, rest []Section) {
 	d, steps := a.Finding, a.NextSteps()
-	further := Section{Kind: KindSteps, Title: "Full procedure", Label: "Procedure step"}
-	further.Items = StepItems(d.Remediation)
-	if !slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Collapsed > 0 || s.IsLastResort() }) {
-		shown := StepItems(steps)
-		further.Title, further.Label = "Optional steps", "Optional step"
-		further.Items = slices.DeleteFunc(further.Items, func(item Item) bool { return slices.Contains(shown, item) })
+	if slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Collapsed > 0 || s.IsLastResort() }) {
+		rest = StepList("Full procedure", d.Remediation)
+		rest[0].Label = "Procedure step"
 	}
 	next = StepList(StepsTitle(d), ReferToProcedure(steps, "in the full procedure below"))
-	return next, nonEmpty(further, confirmation(d))
-}
-
-// isOptional reports whether a repair is complete without st, given the steps after it.
-func isOptional(st diagnosis.Step, later []diagnosis.Step) bool {
-	if st.Purpose != diagnosis.ToInvestigate {
-		return st.Purpose == diagnosis.ToPrevent
-	}
-	mayRepair := func(s diagnosis.Step) bool { return s.Purpose == diagnosis.ToRepair || s.Purpose == "" }
-	return !slices.ContainsFunc(later, mayRepair)
+	return next, append(rest, nonEmpty(confirmation(d))...)
 }
 
 // StepsTitle returns the heading for the steps of d. Those of a resolved incident that do not investigate it are for
@@ -94,7 +72,10 @@ func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagno
 	return diagnosis.ReplaceRecipes(steps, func(reference *diagnosis.Step, recipe []diagnosis.Step) bool {
 		reference.Command += diagnosis.RecipeFlags(hostsOf(recipe, nodes))
 		reference.Collapsed = len(recipe)
-		return len(recipe) > maxInlineSteps
+		if reference.Case == "" {
+			reference.Collapsed = len(diagnosis.Numbered(recipe))
+		}
+		return reference.Collapsed > maxInlineSteps
 	})
 }
 

@@ -63,7 +63,7 @@ func ruleSentences(set *rules.Set) []string {
 		add(nil, r.Title, r.Summary)
 	}
 	for _, s := range ruleSteps(set) {
-		add(s.Causes, s.Do, s.RunOn, s.Warning, s.Check, s.Investigate, s.Repair, s.Restore, s.Confirm, s.Prevent)
+		add(s.Causes, s.Do, s.RunOn, s.Warning, s.Case, s.Write, s.Expect)
 	}
 	slices.Sort(texts)
 	return slices.Compact(texts)

@@ -29,9 +29,8 @@ type Advice struct {
 
 	RepeatOn []string // the other nodes that need the steps of Rule
 
-	RulePrepares bool // Rule knows what must happen before Error can be corrected
-	IsNotice     bool // the line of a doubt says the same however long the log is
-	Retried      bool // a later line shows that the attempt of a doubt succeeded
+	IsNotice bool // the line of a doubt says the same however long the log is
+	Retried  bool // a later line shows that the attempt of a doubt succeeded
 
 	Unconfirmed  bool   // the logs leave the finding open
 	HowToConfirm string // the instruction that would settle it, if its rule has none

@@ -11,8 +11,8 @@ import (
 	"zlog/rules"
 )
 
-// addBugFix adds what a known bug calls for to the steps of a signature.
-func (d *draft) addBugFix() {
+// takeBugFix gives the plan of a signature what a known bug calls for. A bug that is only possible adds no step.
+func (d *draft) takeBugFix() {
 	c := d.Finding
 	if c.Kind != finding.Signature {
 		return
@@ -27,10 +27,9 @@ func (d *draft) addBugFix() {
 		d.Remediation = []diagnosis.Step{{Do: do}}
 	case bug != nil:
 		d.Remediation = withUpgrade(d.Remediation, bug, version)
-	case confirmed != nil: // the ordinary cause remains possible, so its steps follow
-		d.prepend(withUpgrade(stepsOrRemedy(confirmed.Steps, confirmed.Remedy), confirmed.Signature.Bug, version)...)
-	case c.Bugs.Likely != nil:
-		d.Remediation = withVersionCheck(d.Remediation, c.Bugs.Likely.Bug)
+	case confirmed != nil:
+		fix := withUpgrade(stepsOrRemedy(confirmed.Steps, confirmed.Remedy), confirmed.Signature.Bug, version)
+		d.Remediation = rules.HandOver(d.Remediation, fix)
 	}
 }
 
@@ -68,22 +67,13 @@ func withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagn
 	return withFix(steps, "Upgrade to "+bug.WithProduct(fix)+" or a later patch release.")
 }
 
-// withVersionCheck adds the upgrade for a bug that an unknown version probably has.
-func withVersionCheck(steps []diagnosis.Step, bug *rules.Bug) []diagnosis.Step {
-	upgrades := func(s diagnosis.Step) bool { return s.Upgrades }
-	if len(bug.Fixed) == 0 || slices.ContainsFunc(steps, upgrades) {
-		return steps
-	}
-	return withFix(steps, "Check the version, and upgrade if it lacks the fix for "+bug.Issue+
-		", which is in "+bug.WithProduct(textutil.And(bug.Fixed))+".")
-}
-
-// withFix inserts an instruction as the second step, because a fix belongs on the first screen. It keeps a check
-// together with the step that depends on its result.
+// withFix inserts an upgrade after the repair, and before the other ways to prevent the bug.
 func withFix(steps []diagnosis.Step, do string) []diagnosis.Step {
-	at := min(len(steps), 1)
-	if len(steps) > 1 && steps[0].Purpose.Looks() && steps[1].Conditional && steps[1].Recipe == nil {
-		at = 2
+	at := slices.IndexFunc(steps, func(st diagnosis.Step) bool {
+		return st.Purpose == diagnosis.ToPrevent && st.Case == ""
+	})
+	if at < 0 {
+		at = len(steps)
 	}
 	return slices.Insert(steps, at, diagnosis.Step{Do: do, Purpose: diagnosis.ToPrevent})
 }

@@ -42,7 +42,7 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 // stepsOfDoubt returns the steps that would settle whether the lines of an excerpt are a problem.
 func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	steps := stepsOrRemedy(d.Advice.Meaning.Steps, d.Advice.Meaning.Remedy)
-	if d.Advice.IsNotice {
+	if d.Advice.IsNotice || d.set.HasUserSteps(d.ID) {
 		return steps
 	}
 	if d.Advice.Retried {

@@ -1,5 +1,5 @@
-// Package plan gives each described finding its steps. Package rules expands the steps of one rule; only this package
-// combines and edits them for a finding, in the order of the list in this file. private.go has the values that a
+// Package plan gives each described finding its steps. One rule owns a plan (owner.go), and package rules expands its
+// steps. The edits listed in this file then fit them to the incident. private.go has the values that a
 // command fills in afterward.
 package plan
 
@@ -25,22 +25,13 @@ var edits = []struct {
 	apply func(*draft)
 	from  depth
 }{
-	// Gather the steps. A later source knows more about the cause, so it replaces or precedes the earlier ones.
-	{(*draft).takeOwnSteps, gathered},
-	{(*draft).repeatOnOtherNodes, gathered},
-	{(*draft).addBugFix, gathered},
-	{(*draft).preferFault, gathered},
-	{(*draft).addErrorSteps, gathered},
-	{(*draft).addScheduleStep, gathered},
-	{(*draft).addTriggerSteps, gathered},
-	{(*draft).preferSettledCause, gathered},
+	{(*draft).takeStepsOfOwner, gathered},
 
 	// Choose and order them.
 	{(*draft).startAfterBug, complete},
 	{(*draft).notePrevention, complete},
 	{(*draft).selectForResolved, complete},
 	{(*draft).orderForOngoing, complete},
-	{(*draft).offerToReadOutput, complete},
 	{(*draft).askForBranch, readable},
 	{(*draft).fitMembers, complete},
 
@@ -53,10 +44,11 @@ var edits = []struct {
 
 	// Finish the plan. Only now do equal steps look the same.
 	{(*draft).restoreConsequences, complete},
-	{(*draft).dropRepeats, complete},
+	{(*draft).restoreOnce, complete},
 	{(*draft).putConfirmationFirst, complete},
 	{(*draft).deferDestructiveSteps, readable},
 	{(*draft).useUnitStates, complete},
+	{(*draft).settleChoices, readable},
 }
 
 // A Planner holds what the plans of one result have in common.

@@ -16,12 +16,19 @@ import (
 // investigateRecipe has the first step of a resolved incident whose rule has nothing to investigate.
 const investigateRecipe = "recipe-find-past-cause"
 
-// giveBackRecipe has the sentence that tells the reader that zlog can read the output of a step.
-const giveBackRecipe = "recipe-give-output-back"
-
 // withPurpose returns a test for the steps that have one of some purposes.
 func withPurpose(purposes ...diagnosis.Purpose) func(diagnosis.Step) bool {
 	return func(st diagnosis.Step) bool { return slices.Contains(purposes, st.Purpose) }
+}
+
+// restoresService reports whether a step brings the service back whatever the cause, so that it comes first.
+func restoresService(st diagnosis.Step) bool {
+	return st.Purpose == diagnosis.ToRestore && st.Case == ""
+}
+
+// confirmsPlan reports whether a step shows that the whole plan worked, and not only an alternative or a recipe.
+func confirmsPlan(st diagnosis.Step) bool {
+	return st.Purpose == diagnosis.ToConfirm && st.Case == "" && st.Recipe == nil
 }
 
 // notePrevention repeats the advice of the steps that prevent the problem in a field of its own.
@@ -42,8 +49,10 @@ func (d *draft) selectForResolved() {
 	}
 	d.AfterRecovery = !isForRecurrence(d.Remediation)
 	check := d.checkForRecurrence()
-	d.Remediation = slices.DeleteFunc(d.Remediation,
-		withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm))
+	isForOngoing := withPurpose(diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToRepair, diagnosis.ToConfirm)
+	parts := slices.DeleteFunc(diagnosis.Numbered(d.Remediation),
+		func(part []diagnosis.Step) bool { return slices.ContainsFunc(part, isForOngoing) })
+	d.Remediation = append([]diagnosis.Step{}, slices.Concat(parts...)...)
 	isExplained := d.Defect != nil || slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToInvestigate))
 	if !d.leads() || !d.AfterRecovery || isExplained {
 		return
@@ -119,31 +128,25 @@ func (d *draft) orderForOngoing() {
 	if d.Past() {
 		return
 	}
-	confirmations := generic.Filter(d.Remediation, withPurpose(diagnosis.ToConfirm))
-	if len(confirmations) == 0 && d.leads() {
-		confirmations = d.confirmation()
+	var restores, others, confirmation []diagnosis.Step
+	for _, st := range d.Remediation {
+		switch {
+		case restoresService(st):
+			restores = append(restores, st)
+		case confirmsPlan(st): // a rule's own follows those of its recipes
+			confirmation = []diagnosis.Step{st}
+		default:
+			others = append(others, st)
+		}
 	}
-	restores := generic.Filter(d.Remediation, withPurpose(diagnosis.ToRestore))
-	others := slices.DeleteFunc(d.Remediation, withPurpose(diagnosis.ToRestore, diagnosis.ToConfirm))
-	d.Remediation = slices.Concat(restores, others, confirmations)
+	if confirmation == nil && d.leads() {
+		confirmation = d.confirmation()
+	}
+	d.Remediation = append([]diagnosis.Step{}, slices.Concat(restores, others, confirmation)...)
 }
 
 // leads reports whether the finding is a problem in its own right.
 func (d *draft) leads() bool { return d.Finding.Origin == nil && !d.Finding.Transient }
-
-// offerToReadOutput adds to the first step whose output would decide a cause that zlog can read it.
-func (d *draft) offerToReadOutput() {
-	if inc := d.Finding.Incident; inc == nil || inc.Fault != nil {
-		return // package settle would not use the output
-	}
-	i := slices.IndexFunc(d.Remediation, func(st diagnosis.Step) bool { return st.AsksList && st.Command != "" })
-	if i < 0 {
-		return
-	}
-	for _, offer := range d.recipeSteps(giveBackRecipe, nil) {
-		d.Remediation[i].Do = textutil.AppendSentence(d.Remediation[i].Do, offer.Do)
-	}
-}
 
 // investigation returns the steps that look for the cause of any resolved incident.
 func (d *draft) investigation() []diagnosis.Step {
@@ -182,7 +185,7 @@ func (d *draft) restoreConsequences() {
 			continue
 		}
 		if effect.Finding.IsProblem() && !effect.Past() {
-			restores = append(restores, generic.Filter(effect.Remediation, withPurpose(diagnosis.ToRestore))...)
+			restores = append(restores, generic.Filter(effect.Remediation, restoresService)...)
 		}
 	}
 	if d.cannotStart() { // starting its process again is futile before the repair
@@ -200,42 +203,32 @@ func (d *draft) cannotStart() bool {
 	})
 }
 
-// dropRepeats drops the steps that repeat an earlier one, and all confirmations but the first.
-func (d *draft) dropRepeats() {
+// restoreOnce drops the steps that repeat what has restored the service. Each line about a crash brings such a step.
+func (d *draft) restoreOnce() {
 	kept := []diagnosis.Step{}
-	for i, st := range d.Remediation {
-		// A recipe must stay whole, and a risky step must keep the check that decides it.
-		decidesNext := i+1 < len(d.Remediation) && d.Remediation[i+1].Risky
-		isNeeded := st.Recipe != nil || decidesNext
-		if isNeeded || !slices.ContainsFunc(kept, func(earlier diagnosis.Step) bool { return repeats(st, earlier) }) {
+	for _, st := range d.Remediation {
+		isDone := func(earlier diagnosis.Step) bool { return restoresService(earlier) && repeats(st, earlier) }
+		if st.Recipe != nil || !slices.ContainsFunc(kept, isDone) {
 			kept = append(kept, st)
 		}
 	}
 	d.Remediation = kept
 }
 
-// repeats reports whether st adds nothing to an earlier step.
-func repeats(st, earlier diagnosis.Step) bool {
-	if st.Purpose == diagnosis.ToConfirm {
-		return earlier.Purpose == diagnosis.ToConfirm
-	}
-	addsNothingToStart := st.Danger == "" && (st.Command == "" || st.Command == earlier.Command)
-	wasStarted := earlier.StartsStopped && earlier.Purpose == diagnosis.ToRestore &&
-		(earlier.Machine == st.Machine || earlier.Machine == "")
-	if st.StartsStopped && wasStarted && addsNothingToStart {
-		return true // each line about a crash has its own words for this step
-	}
-	if earlier.Command != st.Command || earlier.Machine != st.Machine || earlier.Versions != st.Versions {
+// repeats reports whether st adds nothing to a restore. A restart that applies a later change is no repetition.
+func repeats(st, restore diagnosis.Step) bool {
+	addsWarning := st.Danger != "" && st.Danger != restore.Danger
+	isElsewhere := restore.Machine != "" && restore.Machine != st.Machine
+	if addsWarning || isElsewhere {
 		return false
 	}
-	addsWarning := st.Danger != "" && st.Danger != earlier.Danger
-	if addsWarning && !st.ReadOnly {
+	if st.StartsStopped && restore.StartsStopped {
+		return st.Command == "" || st.Command == restore.Command
+	}
+	if !restoresService(st) || st.Command != restore.Command {
 		return false
 	}
-	if earlier.Do == st.Do {
-		return true
-	}
-	// In other words, the same command may serve another end, such as a restart that applies a second change.
-	isOnceEnough := st.Purpose.Looks() || earlier.Purpose == diagnosis.ToRestore
-	return st.Command != "" && isOnceEnough
+	return st.Command != "" || st.Do == restore.Do
 }
+
+func (d *draft) settleChoices() { d.Remediation = diagnosis.SettleChoices(d.Remediation) }

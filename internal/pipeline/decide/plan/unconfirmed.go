@@ -23,8 +23,7 @@ func (d *draft) putConfirmationFirst() {
 	}
 	first := diagnosis.Step{Do: d.Advice.HowToConfirm, Purpose: diagnosis.ToCheck}
 	if len(d.Confirm) > 0 {
-		first.Do = "Confirm the diagnosis (expected: " + strings.TrimSuffix(d.Confirm[0].Expect, ".") + ")."
-		first.Command = d.Confirm[0].Command
+		first.Do, first.Command, first.Expect = "Check the diagnosis.", d.Confirm[0].Command, d.Confirm[0].Expect
 	}
 	d.prepend(first)
 }
@@ -47,13 +46,12 @@ func (d *draft) deferDestructiveSteps() {
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
-		if st.Conditional {
-			st.Do = "and " + diagnosis.LowerFirstWord(st.Do)
+		if !st.Conditional { // a step with a condition of its own is already left to the reader
+			st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)
 		}
-		st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)
 		if st.Command != "" && !st.ReadOnly && !isReference {
 			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
-			st.Command = showCommand + d.sourceOfRepair()
+			st.Command, st.Write, st.Expect = showCommand+d.sourceOfRepair(), "", ""
 		}
 	}
 }

@@ -3,17 +3,54 @@ package plan
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
+// takeStepsOfOwner starts the plan with the steps of the one rule that knows most about the cause.
+func (d *draft) takeStepsOfOwner() {
+	a := &d.Advice
+	d.takeOwnSteps()
+	switch trigger := d.expand(a.Cause); {
+	case a.Settled != nil: // the ziti CLI's output confirms one of the open causes
+		d.replace(d.expand(a.Settled))
+		return
+	case len(trigger) > 0 && (a.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
+		d.replace(trigger)
+	case a.Fault != nil: // the lead's steps are about one connection
+		d.replace(d.expand(a.Fault))
+	case a.Error != nil && len(a.Error.Steps) > 0 && !d.keepsOwnSteps():
+		d.Remediation = rules.HandOver(d.Remediation, a.Error.Steps)
+	default:
+		d.repeatOnOtherNodes()
+		d.takeBugFix()
+	}
+	// A change before the incident may be a coincidence, but a process that was stopped must be started in any case.
+	d.prepend(generic.Filter(d.expand(a.Change), restoresService)...)
+}
+
+// keepsOwnSteps reports whether the finding's rule yields neither to a trigger nor to an inner error.
+func (d *draft) keepsOwnSteps() bool {
+	if d.set.HasUserSteps(d.ID) {
+		return true
+	}
+	if rule := d.Advice.Rule; rule != nil {
+		return d.Advice.Error != nil && rules.PlacesInnerError(rule.Steps)
+	}
+	return d.Advice.Meaning != nil && d.Advice.Meaning.RepairsConfirmedCause
+}
+
 // takeOwnSteps starts the plan with the steps of the finding's own rule.
 func (d *draft) takeOwnSteps() {
 	switch c := d.Finding; c.Kind {
 	case finding.Rule, finding.Check:
-		own := d.Advice.Rule
+		own := *d.Advice.Rule
+		if d.Advice.Error != nil {
+			own.At.InnerSteps = d.Advice.Error.Steps
+		}
 		d.replace(procedure(d.Advice.Subject, own.Steps, own.Value, own.At, d.nodes))
 		for _, check := range c.Rule.Confirm.Get() {
 			check.Script = rules.FillCommand(check.Command, own.Value)
@@ -41,50 +78,6 @@ func (d *draft) repeatOnOtherNodes() {
 	st := diagnosis.Step{Do: "Repeat these steps, because the same fault is logged there.", Purpose: diagnosis.ToRepair}
 	st.SetRunOn(diagnosis.RunOn{Place: textutil.And(others), Hosts: others})
 	d.Remediation = append(d.Remediation, st)
-}
-
-// preferFault replaces the lead's steps, which are about one connection, by those of the inferred fault.
-func (d *draft) preferFault() {
-	if fault := d.Advice.Fault; fault != nil {
-		d.replace(d.expand(fault))
-	}
-}
-
-// addErrorSteps adds the steps for the underlying error of a diagnosis.
-func (d *draft) addErrorSteps() {
-	if d.Advice.Error == nil {
-		return
-	}
-	if d.Advice.RulePrepares {
-		d.Remediation = append(d.Remediation, d.Advice.Error.Steps...)
-		return
-	}
-	d.prepend(d.Advice.Error.Steps...)
-}
-
-// addScheduleStep asks for the job behind an incident that recurs on a schedule.
-func (d *draft) addScheduleStep() {
-	inc := d.Finding.Incident
-	if inc == nil || inc.Schedule == nil {
-		return
-	}
-	every, last := inc.Schedule.Interval(), inc.From.Format("15:04")
-	d.prepend(diagnosis.Step{
-		Do:      "Find the scheduled job that runs every " + every + ", last at " + last + ".",
-		Purpose: diagnosis.ToInvestigate,
-	})
-}
-
-// addTriggerSteps puts first the steps for the line that produced the incident, and then those for a related change.
-func (d *draft) addTriggerSteps() {
-	d.prepend(slices.Concat(d.expand(d.Advice.Cause), d.expand(d.Advice.Change))...)
-}
-
-// preferSettledCause replaces the steps for all open causes by those for the one that the ziti CLI's output confirms.
-func (d *draft) preferSettledCause() {
-	if cause := d.Advice.Settled; cause != nil {
-		d.replace(d.expand(cause))
-	}
 }
 
 // expand returns the steps of p, which may be nil.

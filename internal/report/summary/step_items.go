@@ -1,0 +1,72 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// StepItems lays out a plan for every view. A choice gets one number, and each of its alternatives a letter.
+func StepItems(steps []diagnosis.Step) (items []Item) {
+	rest := steps
+	for n, part := range diagnosis.Numbered(steps) {
+		isChoice := part[0].Case != part[len(part)-1].Case
+		if isChoice {
+			items = append(items, Item{Number: n + 1, Text: choiceHeading(part)})
+		}
+		alternative := 0
+		for i, st := range part {
+			item := stepItem(st)
+			if item.Continues = i > 0 && part[i-1].Case == st.Case; item.Continues {
+				item.Text = continuation(st.WithoutCase())
+			} else if isChoice {
+				alternative++
+			}
+			item.Number, item.Alternative, item.LosesData = n+1, alternative, losesData(rest)
+			items, rest = append(items, item), rest[1:]
+		}
+	}
+	return items
+}
+
+func stepItem(s diagnosis.Step) Item {
+	return Item{
+		Text: EnsurePeriod(s.Instruction()), Warning: EnsurePeriod(s.Danger), Command: s.Command, Paste: s.Paste(),
+		Write: s.Write, Check: labeled("Expect", s.Expect),
+	}
+}
+
+func choiceHeading(choice []diagnosis.Step) string {
+	if slices.ContainsFunc(choice, diagnosis.Step.IsPreference) {
+		return "Choose one:"
+	}
+	return "Do the first that applies:"
+}
+
+// continuation returns the instruction of a further step of an alternative.
+func continuation(s diagnosis.Step) string {
+	return EnsurePeriod("Then " + diagnosis.LowerFirstWord(s.Instruction()))
+}
+
+// Letter returns the letter of the alternative that a step belongs to, or "".
+func (i Item) Letter() string {
+	const letters = 26
+	if i.Alternative == 0 {
+		return ""
+	}
+	return string(rune('a' + (i.Alternative-1)%letters))
+}
+
+// Margin returns what precedes a step in fixed-width text: "2. ", "   a. ", or as many spaces if it continues the
+// previous step. digits is the width of the numbers.
+func (i Item) Margin(digits int) string {
+	margin := fmt.Sprintf("%*d. ", digits, i.Number)
+	if i.Alternative > 0 {
+		margin = fmt.Sprintf("%*s%s. ", len(margin), "", i.Letter())
+	}
+	if i.Continues {
+		return fmt.Sprintf("%*s", len(margin), "")
+	}
+	return margin
+}
