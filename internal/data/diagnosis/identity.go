@@ -52,14 +52,20 @@ func (d *Diagnosis) Identity() Identity {
 	return id
 }
 
-// nameAt returns the name of the member at a host and port, or else the argument. Only failures log the address.
+// nameAt returns the name of the one member at a host, or at a host and port, or else the argument. Only failures log
+// the address.
 func (t *MemberTable) nameAt(address string) string {
+	var names []string
 	for i := range t.Members {
-		if strings.TrimPrefix(t.Members[i].Address, "tls:") == address {
-			return t.Members[i].Name
+		own := strings.TrimPrefix(t.Members[i].Address, "tls:")
+		if own == address || strings.HasPrefix(own, address+":") {
+			names = append(names, t.Members[i].Name)
 		}
 	}
-	return address
+	if len(names) != 1 {
+		return address
+	}
+	return names[0]
 }
 
 func (id *Identity) addConnections(m *IncidentMap) {

@@ -17,6 +17,9 @@ func (in *incident) declaredRecovery() *event.Match {
 	if in.repeat != nil {
 		since = event.Later(since, in.repeat.LastAt)
 	}
+	if sig := in.rules.Signature(in.was.ID); sig != nil && in.rules.IsFollowedBySuccess(sig) {
+		since = since.Add(event.Nearby) // the failed attempt itself ends with the success line
+	}
 	var successes []*event.Match
 	for _, part := range in.current.History.Parts() {
 		v := part.View()
