@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysistest"
 )
 
@@ -26,7 +27,6 @@ func check(t *testing.T, before string, rows ...row) {
 				texts = append(texts, x.Line.Last.Format("15:04 ")+x.Line.Label)
 			}
 		}
-		texts = append(texts, string(f.Inconclusive))
 		if got, text := strings.Join(fates, " "), strings.Join(texts, " "); got != r.fates || !strings.Contains(text, r.says) {
 			t.Errorf("%s: got %s (%s), want %s (%s)", r.name, got, text, r.fates, r.says)
 		}
@@ -123,8 +123,6 @@ func TestFollowUp_IncidentThatWasOver(t *testing.T) {
 func TestFollowUp_IsNoGreenerThanTheDiagnosis(t *testing.T) {
 	check(t, backendDown,
 		row{"the backend now resets connections", dials + ", 09:19:40..09:20/10s backend-resets", "mended +new", "breaks connections"},
-		row{"a client has begun to fail", dials + "; anna: 07:00 tunneler-starts anna er1, 09:19:20..09:20/20s api-fails -111(connection_refused)", "mended +too-early", "ends-failing"},
-		row{"one line is all there is", "db1: 09:12 dial-arrives wiki", "mended", "too-short"},
 		row{"it reset one", dials + ", 09:13 backend-resets", "mended", ""},
 	)
 	const repaired = routerCut + ", 09:15:10 control-back ctrl1, 09:17 router-runs; db1: 07:00 tunneler-starts db1 er1, "
@@ -132,6 +130,22 @@ func TestFollowUp_IsNoGreenerThanTheDiagnosis(t *testing.T) {
 		row{"dials now fail at the backend", repaired + "09:15:20..09:16/20s backend-fails wiki connection_refused", "mended +too-early", "The last dials to wiki failed"},
 		row{"they succeed", repaired + "09:15:20..09:16/20s dial-arrives wiki", "mended", ""},
 	)
+}
+
+func TestFollowUp_CarriesTheVerdict(t *testing.T) {
+	earlier := analysistest.Analyze(t, backendDown).Result
+	for reason, want := range map[diagnosis.Reason]struct{ undecided, inconclusive bool }{
+		diagnosis.NothingFound: {}, diagnosis.TooShort: {inconclusive: true},
+		diagnosis.EndsFailing: {undecided: true}, diagnosis.PoorlyParsed: {undecided: true},
+	} {
+		current := analysistest.Analyze(t, dials)
+		r := current.Result
+		r.Reason, r.Verdict, r.Inconclusive = reason, reason.Verdict(), earlier.Diagnoses[:1]
+		f := FollowUp(analysistest.Rules(t), earlier, current)
+		if isAllClear(f) == want.undecided || (f.Inconclusive == reason) != want.inconclusive {
+			t.Errorf("%s: got %+v and %q, want %+v", reason, f.New, f.Inconclusive, want)
+		}
+	}
 }
 
 // A redacted report has aliases, so only its quoted lines and its times identify a node.
