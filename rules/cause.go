@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -219,6 +220,9 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 			continue
 		}
 		hasOpen = hasOpen || open.clause() != ""
+		// The reader of a phrase may have the rest of its line, which is then a way to check the cause.
+		inLine := Guard{Text: open.Text, Field: open.Field}
+		c.Check, open.Text, open.Field = cmp.Or(c.Check, strings.TrimPrefix(inLine.clause(), "if ")), nil, nil
 		if !open.leaveToReader() {
 			continue
 		}

@@ -75,10 +75,9 @@ func TestGuard_Causes(t *testing.T) {
 			"a phrase rules out only what it contradicts",
 			LineContext{Text: "connection refused", partial: true},
 			[]string{
-				"any", "port", "If the full message contains `EOF` or `reset … peer`: eof", "expired",
-				"If the message has the field `issuer`: issuer", "If the full message does not contain `EOF`: not-eof",
-				"If the message is from a router: edge", "If the failed operation is to enroll: enroll",
-				"If the platform is Windows: os", "If the OpenZiti version is <2.0: old",
+				"any", "port", "eof", "expired",
+				"issuer", "not-eof",
+				"If the message is from a router: edge", "If the platform is Windows: os", "If the OpenZiti version is <2.0: old",
 			},
 		},
 	} {
@@ -93,7 +92,7 @@ func TestGuard_OpeningWords(t *testing.T) {
 	list := decoded[[]Cause](t, `["it is down", "'EOF' or 'reset': it hung up", "with 'read': it was lost"]`)
 	for text, want := range map[string][]string{
 		"": {
-			"it is down", "If the full message contains `EOF` or `reset`: it hung up", "If the full message contains `read`: it was lost",
+			"it is down", "it hung up", "it was lost",
 		},
 		"dial failed: EOF":      {"it hung up", "it is down"},
 		"thread 7 is not ready": {"it is down"},

@@ -18,7 +18,7 @@ func TestSteps_Selection(t *testing.T) {
 			`[{check: A}, {repair: B, for: full}, {repair: C, for: denied}]`, "denied", nil, "C A"},
 		{"one of several causes", `[{check: A}, {repair: B, for: full or denied}]`, "denied", nil, "B A"},
 		{"another cause", `[{repair: A, for: not denied}, {repair: B, for: not full}]`, "denied", nil, "B"},
-		{"without a line, the reader tests it", `[{repair: A, for: full}]`, "", nil, "If the full message contains `disk full`: A"},
+		{"without a line, it is omitted", `[{repair: A, for: full}]`, "", nil, ""},
 		{"nothing passes a step with a warning", `[{repair: A, warning: w}, {repair: B, for: denied}]`, "denied", nil, "A B"},
 		{"a risky step follows its check", `[{check: A}, {repair: B, risky: true}]`, "x", nil, "A B"},
 		{"it goes with its check",

@@ -9,27 +9,25 @@ import (
 	"zlog/rules"
 )
 
-func TestAddBugFix(t *testing.T) {
+func TestTakeBugFix(t *testing.T) {
 	// The result has the versions that each step names, or else its first word.
 	fixed := func(log string, setups ...setup) []any {
-		return each(newDraft(log, append(setups, (*draft).addBugFix)...).Remediation, func(st step) any {
+		return each(newDraft(log, append(setups, (*draft).takeBugFix)...).Remediation, func(st step) any {
 			return cmp.Or(strings.Join(regexp.MustCompile(`\d\.\d\.\d`).FindAllString(st.Do, -1), "/"), strings.Fields(st.Do)[0])
 		})
 	}
 	likely := func(id string) setup { return func(d *draft) { d.Finding.Bugs.Likely = d.set.Signature(id) } }
 	confirmed := func(d *draft) { d.Advice.Bug = &rules.Meaning{Signature: d.set.Signature("bug"), Remedy: "Wait."} }
-	const old, then = "bug 0 version=v1.1.0", "Then."
+	const old = "bug 0 version=v1.1.0"
 	check(t, []row{
-		{"the nearest fix is the second step", fixed(old, having(look, repair)), "[Look. 1.2.0 Repair.]"},
-		{"a check keeps the step that depends on it", fixed(old, having(look, step{Do: then, Conditional: true})), "[Look. Then. 1.2.0]"},
-		{"a repair does not", fixed(old, having(repair, step{Do: then, Conditional: true})), "[Repair. 1.2.0 Then.]"},
+		{"the nearest fix follows the repair", fixed(old, having(look, repair)), "[Look. Repair. 1.2.0]"},
+		{"and precedes other prevention", fixed(old, having(repair, prevent)), "[Repair. 1.2.0 Prevent.]"},
 		{"an unknown version gets every fix", fixed("bug 0"), "[1.2.0/2.0.1]"},
 		{"a step names the fix already", fixed(old, having(step{Do: "Install 1.2.0."})), "[1.2.0]"},
 		{"there is no fix", fixed("open-bug 0"), "[]"},
 		{"the version does not have the bug", fixed("open-bug 0", having(repair), func(d *draft) { d.Finding.Bugs.RuledOut = true }), "[Retry.]"},
-		{"a confirmed bug precedes the ordinary cause", fixed("failed 0 version=v2.0.0", having(repair), confirmed), "[Wait. 2.0.1 Repair.]"},
-		{"a likely bug", fixed("failed 0", likely("bug")), "[1.2.0/2.0.1]"},
-		{"a likely bug without a fix", fixed("failed 0", likely("open-bug")), "[]"},
+		{"a confirmed bug replaces the ordinary cause", fixed("failed 0 version=v2.0.0", having(repair), confirmed), "[Wait. 2.0.1]"},
+		{"a likely bug is only a possible cause", fixed("failed 0", likely("bug")), "[]"},
 	})
 }
 

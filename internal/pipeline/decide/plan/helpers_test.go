@@ -46,7 +46,6 @@ recipes:
   - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
   - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
-  - {id: recipe-give-output-back, title: Offer, steps: [{do: Offer.}]}
   - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
   - {id: recipe-stopped-unit, title: Start, steps: [{restore: "Start {unit}."}]}
   - id: recipe-confirm-fix

@@ -10,7 +10,7 @@ import (
 	"zlog/rules"
 )
 
-func TestUnedited_Sources(t *testing.T) {
+func TestUnedited_OneOwner(t *testing.T) {
 	steps := func(advice finding.Advice, setups ...setup) []step {
 		d := newDraft("failed 0", setups...)
 		d.Advice = advice
@@ -22,17 +22,22 @@ func TestUnedited_Sources(t *testing.T) {
 		return &finding.Procedure{Steps: list(rules.RemediationStep{Do: do}), Value: func(string) string { return "" }}
 	}
 	inner := &rules.Meaning{Steps: list(look)}
-	scheduled := func(d *draft) { d.Finding.Incident.Schedule = &finding.Schedule{} }
+	stopped := says("Start.")
+	stopped.Steps[0].Purpose = diagnosis.ToRestore
+	whole, proven := &rules.Meaning{Steps: list(restore, repair, confirm)}, &rules.Meaning{Steps: list(repair), RepairsConfirmedCause: true}
 	check(t, []row{
 		{"the rule's steps", from(finding.Advice{}), "Repair."},
 		{"or else its remedy", from(finding.Advice{Meaning: &rules.Meaning{Remedy: "Fix."}}), "Fix."},
 		{"a fault replaces them", from(finding.Advice{Fault: says("Fault.")}), "Fault."},
-		{"an underlying error precedes them", from(finding.Advice{Error: inner}), "Look. Repair."},
-		{"unless they prepare its repair", from(finding.Advice{Error: inner, RulePrepares: true}), "Repair. Look."},
-		{"triggers come first", from(finding.Advice{Change: says("Change."), Cause: says("Cause.")}), "Cause. Change. Repair."},
+		{"so does an underlying error", from(finding.Advice{Error: inner}), "Look."},
+		{"but not the restore and the confirmation", from(finding.Advice{Meaning: whole, Error: inner}), "Restore. Look. Confirm."},
+		{"an error without steps", from(finding.Advice{Error: &rules.Meaning{}}), "Repair."},
+		{"the line that produced the incident", from(finding.Advice{Cause: says("Cause."), Fault: says("Fault.")}), "Cause."},
+		{"a confirmed cause outranks that line", from(finding.Advice{Meaning: proven, Cause: says("Cause.")}), "Repair."},
+		{"a change may be a coincidence", from(finding.Advice{Change: says("Change.")}), "Repair."},
+		{"what it stopped is started", from(finding.Advice{Change: stopped}), "Start. Repair."},
 		{"the CLI's output outranks all", from(finding.Advice{Change: says("Change."), Settled: says("Settled.")}), "Settled."},
 		{"other nodes have the same fault", steps(finding.Advice{RepeatOn: list("c2")})[1].RunOn.Hosts, "[c2]"},
-		{"a schedule is investigated", steps(finding.Advice{}, scheduled)[0].Purpose, diagnosis.ToInvestigate},
 		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner).Remediation), "Look."},
 	})
 }

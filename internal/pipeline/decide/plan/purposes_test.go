@@ -92,18 +92,11 @@ func TestOrderForOngoing(t *testing.T) {
 	ordered := after((*draft).orderForOngoing)
 	check(t, []row{
 		{"restore first, and confirm last", ordered("failed 0", having(confirm, look, repair, restore)), "Restore. Look. Repair. Confirm."},
+		{"one confirmation is enough", ordered("failed 0", having(step{Purpose: diagnosis.ToConfirm}, repair, confirm)), "Repair. Confirm."},
+		{"an alternative keeps its place", ordered("failed 0", having(look, restore.WithCase("down"), confirm)), "Look. If down, restore. Confirm."},
 		{"a missing confirmation is added", ordered("failed 0", having(repair)), "Repair. by-absence here"},
 		{"but not to a consequence", ordered("failed 0", having(repair), isConsequence), "Repair."},
 		{"advice on prevention has no commands", newDraft("failed 0", having(prevent, step{Do: "Run.", Command: "ls", Purpose: diagnosis.ToPrevent}), (*draft).notePrevention).Prevention, "Prevent."},
-	})
-}
-
-func TestOfferToReadOutput(t *testing.T) {
-	offered := after((*draft).offerToReadOutput)
-	listing := step{Do: "List.", Command: "ls", AsksList: true}
-	check(t, []row{
-		{"the first list that decides a cause", offered("failed 0", having(look, listing, listing)), "Look. List. Offer. List."},
-		{"the fault is known", offered("failed 0", having(listing), func(d *draft) { d.Finding.Incident.Fault = &finding.Fault{} }), "List."},
 	})
 }
 
@@ -125,26 +118,18 @@ func TestRestoreConsequences(t *testing.T) {
 	})
 }
 
-func TestDropRepeats(t *testing.T) {
+func TestRestoreOnce(t *testing.T) {
 	kept := func(steps ...step) int {
-		return len(newDraft("failed 0", having(steps...), (*draft).dropRepeats).Remediation)
+		return len(newDraft("failed 0", having(steps...), (*draft).restoreOnce).Remediation)
 	}
 	reworded := func(st step) step { st.Do = "In other words."; return st }
 	warned := func(st step) step { st.Danger = "Careful."; return st }
-	restart := step{Do: "Restart.", Command: "ctl restart", Purpose: diagnosis.ToRepair}
 	start, startToo := step{Do: "Start.", Command: "ctl start", Purpose: diagnosis.ToRestore, StartsStopped: true}, step{StartsStopped: true}
-	inRecipe := step{Do: "Stop.", Recipe: &diagnosis.Recipe{}}
 	check(t, []row{
-		{"the same step", kept(restart, look, restart), 2},
-		{"on another host", kept(on("c1", look), on("c2", look)), 2},
-		{"for other versions", kept(repair, step{Do: repair.Do, Versions: "<2.0.0"}), 2},
-		{"with a new warning", kept(restart, warned(restart)), 2},
-		{"with the same warning", kept(warned(restart), warned(restart)), 1},
-		{"the same check in other words", kept(look, reworded(look)), 1},
-		{"a second restart may apply a second change", kept(restart, reworded(restart)), 2},
-		{"a check that decides a risky step", kept(look, look, step{Risky: true}), 3},
-		{"a recipe stays whole", kept(inRecipe, inRecipe), 2},
-		{"one confirmation is enough", kept(confirm, reworded(confirm)), 1},
+		{"the same restore", kept(restore, look, restore), 2},
+		{"another one", kept(restore, reworded(restore)), 2},
+		{"its command also applies a later change", kept(start, step{Command: start.Command, Purpose: diagnosis.ToRepair}), 2},
+		{"a rule may repeat its other steps", kept(look, repair, look), 3},
 		{"one start is enough", kept(start, on("c1", startToo)), 1},
 		{"for each host", kept(on("c2", start), on("c1", startToo)), 2},
 		{"and each program", kept(start, step{StartsStopped: true, Command: "rtr start"}), 2},

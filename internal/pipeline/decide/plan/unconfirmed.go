@@ -46,7 +46,9 @@ func (d *draft) deferDestructiveSteps() {
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
-		if !st.Conditional { // a step with a condition of its own is already left to the reader
+		if st.Conditional {
+			st.Do = textutil.AppendSentence(st.Do, "Do this only if the diagnosis is confirmed.")
+		} else {
 			st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)
 		}
 		if st.Command != "" && !st.ReadOnly && !isReference {

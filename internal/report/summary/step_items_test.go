@@ -1,0 +1,36 @@
+package summary
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+func TestStepItems_LetterAlternatives(t *testing.T) {
+	step := func(condition, do string) diagnosis.Step { return diagnosis.Step{Do: do}.WithCase(condition) }
+	var got strings.Builder
+	for _, item := range StepItems([]diagnosis.Step{
+		step("", "If in doubt, look."),
+		diagnosis.Step{Do: "Create it.", Machine: "ctrl1"}.WithCase("it is missing"), step("it is missing", "Enroll it."),
+		step("otherwise", "Start it."),
+		step("to keep it", "Continue."), step("to drop it", "Delete it."),
+		step("", "Wait."), step("it fails", "Retry."),
+	}) {
+		got.WriteString("\n" + item.Margin(1) + item.Text)
+	}
+	const want = `
+1. If in doubt, look.
+2. Do the first that applies:
+   a. If it is missing: on ctrl1, create it.
+      Then enroll it.
+   b. Otherwise, start it.
+3. Choose one:
+   a. To keep it, continue.
+   b. To drop it, delete it.
+4. Wait.
+5. If it fails, retry.`
+	if got.String() != want {
+		t.Errorf("got%s\nwant%s", &got, want)
+	}
+}

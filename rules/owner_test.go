@@ -1,0 +1,80 @@
+package rules
+
+import (
+	"strings"
+	"testing"
+)
+
+const ownerPack = `
+attempts: [{name: connect, failure: cannot connect}]
+reasons:
+  - {id: no-host, summary: no such host, class: dns, meaning: Unknown., texts: [no such host], steps: [{repair: Fix DNS.}]}
+  - {id: refused, summary: refused, class: refused, meaning: Down., texts: [connection refused], steps: [{repair: Listen.}]}
+recipes:
+  - {id: recipe-renew, title: Renew, steps: [{do: Issue.}, {do: Install.}]}
+signatures:
+  - id: lost
+    title: Cannot connect
+    category: site
+    severity: error
+    operation: connect
+    when: [{msg: cannot connect}]
+    samples: {match: [cannot connect], no-match: [connected]}
+    causes:
+      - {id: proxied, cause: A proxy is used., if: {text: proxy}}
+      - {id: old, cause: It is old., confirmed-by: [outdated]}
+    steps: `
+
+// planFor returns the instructions for a line. The first of steps are those of the pack, and the second a user's.
+func planFor(t *testing.T, line string, steps ...string) string {
+	t.Helper()
+	files := []File{{Name: "pack.yaml", Text: ownerPack + steps[0], Builtin: true}}
+	for _, own := range steps[1:] {
+		files = append(files, File{Name: "site.yaml", Text: "signatures: [{id: lost, steps: " + own + "}]"})
+	}
+	set, err := Load(files, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all []string
+	for _, st := range set.Describe(set.Signature("lost"), set.InnermostReason(line), LineContext{Text: line}, noValues).Steps {
+		all = append(all, st.Instruction())
+	}
+	return strings.Join(all, " ")
+}
+
+func TestDescribe_OneRuleSuppliesTheSteps(t *testing.T) {
+	const own, placed = "[{repair: Open.}, {confirm: Test.}]", "[{recipe: inner-error}, {repair: Restart.}]"
+	for name, c := range map[string][2]string{
+		"the error names a cause":     {planFor(t, "no such host", own), "Fix DNS. Test."},
+		"it only says what failed":    {planFor(t, "connection refused", own), "Open. Test."},
+		"the rule has no repair":      {planFor(t, "connection refused", "[{check: Look.}]"), "Listen."},
+		"it has a confirmed cause":    {planFor(t, "proxy: no such host", "[{repair: Open.}, {repair: Bypass., for: proxied}]"), "Bypass."},
+		"it places the error itself":  {planFor(t, "no such host", placed), "Fix DNS. Restart."},
+		"there is no error to place":  {planFor(t, "cannot connect", placed), "Restart."},
+		"a user wrote the steps":      {planFor(t, "no such host", own, "[{check: Call us.}]"), "Call us."},
+		"only more text could decide": {planFor(t, "", "[{repair: Bypass., for: proxied}, {repair: Open., for: not proxied}]"), "Open."},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("%s: got %q, want %q", name, c[0], c[1])
+		}
+	}
+}
+
+func TestDescribe_LogsDecideBetweenAlternatives(t *testing.T) {
+	const (
+		proxied = "[{case: proxied, for: proxied, repair: Bypass.}, "
+		rest    = "{case: otherwise, repair: Open.}, {repair: Restart.}]"
+		three   = proxied + "{case: old, for: old, recipe: recipe-renew}, " + rest
+	)
+	for name, c := range map[string][2]string{
+		"one is refuted":      {planFor(t, "cannot connect", three), "If old, issue. If old, install. Otherwise, open. Restart."},
+		"one is confirmed":    {planFor(t, "outdated", three), "Issue. Install. Restart."},
+		"two are confirmed":   {planFor(t, "outdated proxy", three), "If proxied, bypass. If old, issue. If old, install. Otherwise, open. Restart."},
+		"only the last stays": {planFor(t, "cannot connect", proxied+rest), "Open. Restart."},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("%s: got %q, want %q", name, c[0], c[1])
+		}
+	}
+}
