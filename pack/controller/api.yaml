@@ -36,6 +36,7 @@ signatures:
         for: readonly-state
       - check: If the error involves the database or disk space, check the disk.
         command: df -h
+        expect: free space on the database's file system.
         run-on: the controller's host
         for: database-not-open
       - repair: If one request fails repeatedly, fix the client or script that sends it.
@@ -70,6 +71,7 @@ signatures:
     steps:
       - check: Check that the address devices use presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: the controller's issuer. Another issuer means that a proxy terminates TLS.
         run-on: an external host
       - repair: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
         run-on: the proxy
@@ -185,23 +187,27 @@ signatures:
       - cause: The device's certificate file is missing an intermediate.
         check: '`intermediateCount` is 0 and the issuer is not the CA itself.'
     steps:
-      - check: >-
-          Check that the CA has the V (verified) and A (auto-enrollment) flags. A `caCheckCount` of 0 means that no CA
-          has both.
+      - check: Check the CA's flags.
         command: ziti edge list cas
-      - repair: If auto-enrollment is disabled, enable it.
+        expect: V (verified) and A (auto-enrollment). A logged `caCheckCount` of 0 means that no CA has both.
+      - case: V is missing
+        repair: Verify the CA with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
+      - case: A is missing
+        repair: Enable auto-enrollment.
         command: ziti edge update ca {.name|the CA name} --autoca
         warning: >-
           anyone holding a certificate from this CA can then create an identity. On controllers 1.6.17 and earlier,
           1.7 and 2.0.0, the update adds an empty external ID claim to a CA that had none, which blocks enrollment.
           Clear it with `ziti edge update ca <name> --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
         risky: true
-      - repair: If the CA is unverified, verify it with its private key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
-      - check: Check that the device's certificate is current and allows client authentication.
+      - case: otherwise
+        check: Check the device's certificate.
         command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
+        expect: that CA as the issuer, current dates, and client authentication among any usages.
         run-on: the device
-      - repair: If the certificate is at fault, reissue it or configure the device to send the full chain.
+      - case: otherwise
+        repair: Have the CA reissue a faulty certificate, or make the device send the full chain.
     see-also: The client receives `CERT_FAILED_VALIDATION`.
     samples:
       match:
@@ -249,9 +255,10 @@ signatures:
       - The address changed and the certificate was not reissued.
       - The certificate was renewed without that SAN.
     steps:
-      - repair: >-
-          If the host is wrong, set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
-      - repair: Otherwise, reissue the server certificate with the existing SANs plus that host.
+      - case: the host is wrong
+        repair: Set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
+      - case: otherwise
+        repair: Reissue the server certificate with the existing SANs plus that host.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, the other SANs and the SPIFFE ID, or peers and clients will reject the certificate.
     samples:

@@ -47,6 +47,7 @@ signatures:
     steps:
       - check: Check whether the router is enrolled, which is shown by `isVerified`.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
+        expect: true if its enrollment is complete.
       - repair: If it is not, re-enroll it with this procedure.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
@@ -73,7 +74,8 @@ signatures:
     steps:
       - check: Compare the controllers' versions. On a standalone controller, run `ziti version`.
         command: '@cluster list'
-        run-on: any member, as root
+        expect: the same version on every controller.
+        run-on: any member
       - prevent: Upgrade all controllers to the newer version.
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
 
@@ -114,6 +116,7 @@ signatures:
     steps:
       - check: Run a database integrity check, which is read-only without `-f`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+        expect: no findings if the database is consistent.
       - prevent: Report the stack trace at https://github.com/openziti/ziti/issues.
 
   - id: cluster-change-failed-here
@@ -149,23 +152,26 @@ signatures:
         check: only this member logs an error such as `not found` or `must be unique`.
       - {id: no-index, if: {text: [unable to update raft index]}}
     steps:
-      - investigate: Find the error at this index, and compare its `error` field with this controller's.
-        command: '@log ziti-controller | grep ''applying log resulted in error'' | grep -wE ''index"?[:=]\[?{index}'''
-        run-on: each of the other members
       - investigate: Find the `index` in the preceding `applying log resulted in error` line.
         for: no-index
-      - repair: >-
-          If every member logged the same error about the request, none applied it, so correct or ignore the request.
-          Repeat the comparison for each index that failed.
-      - repair: If this is the only controller, fix the reported error and repeat the change.
-      - check: >-
-          If another member logged a different error, or none although its log covers that time, the data may have
-          diverged. Check the disk and free space as needed.
+      - investigate: Find the error at this index, and compare its `error` field with this controller's.
+        command: '@log ziti-controller | grep ''applying log resulted in error'' | grep -wE ''index"?[:=]\[?{index}'''
+        expect: >-
+          the same error on every member. A different one, or none although the log covers that time, means that the
+          data may have diverged.
+        run-on: each of the other members
+      - case: every member logged the same error about the request
+        repair: Correct or ignore the request, which none applied. Repeat the comparison for each index that failed.
+      - case: this is the only controller
+        repair: Fix the reported error and repeat the change.
+      - case: other members applied the change
+        check: Check this controller's disk.
         command: df -h {.datadir|the cluster.dataDir path}
+        expect: free space. Otherwise, make room first.
         run-on: this controller's host
-      - repair: "If other members applied the change, reset this controller's data directory and rejoin it:"
-        risky: true
-      - recipe: recipe-rejoin-node
+      - case: other members applied the change
+        repair: Reset this controller's data directory and rejoin it.
+        recipe: recipe-rejoin-node
         risky: true
     see-also: >-
       If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
@@ -224,6 +230,7 @@ signatures:
       - repair: Correct the request.
       - check: In a cluster, check whether the other members logged the same error at this Raft index.
         command: '@log ziti-controller | grep ''applying log resulted in error'''
+        expect: the same error on every member. Otherwise, their data may have diverged.
         run-on: each of the other members
       - repair: If the other members applied this Raft index, reset the member that failed and rejoin it.
         command: zlog rules show recipe-rejoin-node
@@ -312,20 +319,22 @@ signatures:
     steps:
       - check: Check whether the two identities are separate hosts or one host's old and new identities.
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
-      - repair: >-
-          If both should host the service, set `listenOptions.identity` to `$tunneler_id.name` in the host config,
-          using the console or the CLI.
+        expect: their names. A missing row is an identity that was deleted.
+      - case: both should host the service
+        repair: Set `listenOptions.identity` to `$tunneler_id.name` in the host config, using the console or the CLI.
         command: ziti edge update config {.name|the config name} -d {.json|the new value}
         warning: >-
           the CLI replaces the whole config, so save it first with `ziti edge list configs -j`. Clients that dial the
           old fixed name will fail.
-      - repair: >-
-          If the host re-enrolled, stop the client that uses the old identity. Its terminator is removed when it
-          disconnects.
+      - case: the host re-enrolled
+        repair: Stop the client that uses the old identity. Its terminator is removed when it disconnects.
         run-on: the hosting tunneler's host
-      - check: Once that client has stopped, check whether its terminator remains.
+      - case: the host re-enrolled
+        check: Check whether its terminator remains.
         command: ziti edge list terminators 'id="{siblingId}"'
-      - repair: If the old terminator remains after that client stops, delete it.
+        expect: no row.
+      - case: the host re-enrolled
+        repair: Delete the old terminator if it remains.
         command: ziti edge delete terminator {siblingId}
         warning: do not delete the terminator of a running host. That interrupts the service.
         risky: true
@@ -355,13 +364,14 @@ signatures:
     steps:
       - check: Compare the controllers' versions.
         command: '@cluster list'
-        run-on: any member, as root
+        expect: an older version on this controller than on the leader.
+        run-on: any member
       - prevent: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
       - check: Check whether the other members applied this index or logged the same error.
-      - repair: "If other members applied this index, reset this member's data directory and rejoin it:"
-        risky: true
-      - recipe: recipe-rejoin-node
+      - case: other members applied this index
+        repair: Reset this member's data directory and rejoin it.
+        recipe: recipe-rejoin-node
         risky: true
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See

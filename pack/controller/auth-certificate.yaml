@@ -36,28 +36,37 @@ signatures:
     steps:
       - repair: Renew the expired CA's certificate with the same key and subject.
         for: certificate-expired
-      - check: >-
-          Find the issuer of the device's certificate in the list of third-party CAs. It needs the flags V (verified)
-          and E (authentication enabled).
+      - check: Find the issuer of the device's certificate.
+        command: |-
+          jq -r .id.cert {.file|the identity file} | sed 's/^pem://' |
+            openssl x509 -noout -subject -issuer -dates
+        expect: a third-party CA, or the signing CA of an OpenZiti network.
+        run-on: the device
+      - check: Look for that issuer among the third-party CAs.
         command: ziti edge list cas
-      - repair: If E is missing, enable the CA. If V is missing, run `ziti edge verify ca`.
+        expect: the flags V (verified) and E (authentication enabled).
+      - case: E is missing
+        repair: Enable the CA.
         command: ziti edge update ca {.name|the CA name} --auth
         warning: >-
           do not enable a CA that was disabled deliberately. Controllers up to 1.6.17, 1.7 and 2.0.0 then add an empty
           external ID claim if there was none, blocking enrollment. Remove it with `--clear-external-id-claim` (CLI
           1.6.18, 2.0.1 or later).
         risky: true
-      - repair: If the issuer is another network's CA, create an identity in this one and enroll the device.
-      - repair: >-
-          If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
-          file, adding that setting if it is missing. Restart the controllers one at a time.
+      - case: V is missing
+        repair: Verify the CA with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
+      - case: the issuer is another network's CA
+        repair: Create an identity in this one and enroll the device.
+        command: ziti edge create identity {.identity|a name for the identity} -o identity.jwt
+      - case: the PKI was rotated
+        repair: >-
+          Append the old root and signing certificates to the `edge.enrollment.signingCert.ca` file, adding that
+          setting if it is missing. Restart the controllers one at a time.
         run-on: each controller's host
         warning: >-
           do not trust the old PKI if its key was compromised. In that case, every device must re-enroll. Back up the
           file first.
-      - check: To find the issuer, read the device's certificate.
-        command: jq -r .id.cert {.file|the identity file} | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
-        run-on: the device
     see-also: >-
       The message has no fingerprint, but `src.remote` in `changeContext` gives the client's address in 1.6.2 and
       later. C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed
@@ -93,18 +102,20 @@ signatures:
     steps:
       - check: Look up the fingerprint and check whether the identity still exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'; ziti edge list identities 'name="{.name}"'
-      - repair: >-
-          If the identity exists, create a one-day token and re-enroll the device, which keeps its attributes and
-          policies. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments
-          'identity="<identity-id>"'` and remove it with `ziti edge delete enrollment <id>`.
+        expect: no authenticator, and no identity either if it was deleted.
+      - case: the identity exists
+        repair: >-
+          Create a one-day token and re-enroll the device, which keeps its attributes and policies. On
+          `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments 'identity="<identity-id>"'`
+          and remove it with `ziti edge delete enrollment <id>`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
-        risky: true
         warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
-      - repair: If the identity was deliberately deleted, remove its file from the device.
+        risky: true
+      - case: the identity was deliberately deleted
+        repair: Remove its file from the device.
         warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
-      - repair: >-
-          If the identity was deleted by mistake, recreate it and enroll the device. It gets a new ID, so update any
-          policies that referenced it directly.
+      - case: the identity was deleted by mistake
+        repair: Recreate it and enroll the device. It gets a new ID, so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
@@ -148,12 +159,15 @@ signatures:
           Compare the logged external ID with those you assigned. If the format differs, review the CA's external ID
           claim.
         command: ziti edge list cas -j
-      - repair: If the identity exists, set its external ID.
+        expect: an `externalIdClaim` that selects the intended part of the certificate.
+      - case: the identity exists
+        repair: Set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: >-
           verify who holds the certificate first. Any certificate with this external ID gains the identity's access,
           and its old external ID stops working.
-      - repair: If the identity does not exist, create it.
+      - case: the identity does not exist
+        repair: Create it.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
@@ -184,16 +198,18 @@ signatures:
     steps:
       - check: Compare the CA's `externalIdClaim` with the certificate.
         command: ziti edge list cas -j; openssl x509 -in cert.pem -noout -text
-      - repair: >-
-          If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
-          later.
-        command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
+        expect: a claim whose `location` and `matcher` select a field that the certificate has.
       - repair: >-
           Before changing a claim or certificate, give each of the CA's identities the external ID that it will yield.
         command: ziti edge update identity {.identity|the identity name} -x {.externalid|the external ID}
         warning: an identity's old external ID stops working, including for external JWT authentication.
-      - repair: If the claim is correct, reissue the certificates with the required field.
-      - repair: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
+      - case: the claim's `location` is empty
+        repair: Upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and later.
+        command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
+      - case: the claim is correct
+        repair: Reissue the certificates with the required field.
+      - case: the claim is wrong
+        repair: Correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
         warning: >-
           this locks out every device of the CA whose identity does not have the external ID that the new claim yields,
@@ -220,27 +236,29 @@ signatures:
       - cause: The controller's clock is wrong.
         check: many devices fail together. Run `date -u` on the controller's host.
     steps:
-      - check: Check the certificate's source. If `1st Party` (1.6.1 and later) is false, a third-party CA issued it.
+      - check: Check who issued the certificate.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
-      - repair: >-
-          If the controller issued it, re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its
-          unused enrollment first. The old authenticator remains, so delete it once the device has enrolled.
+        expect: '`1st Party` (1.6.1 and later) is true if the controller did, and false for a third-party CA.'
+      - case: the controller's clock is wrong
+        repair: Set the controller's time with NTP.
+        command: sudo timedatectl set-ntp true
+        run-on: the controller's host
+        warning: a large clock jump can invalidate API sessions on this host.
+        for: clock-wrong
+      - case: a third-party CA issued it
+        repair: Reissue it there. Enroll the new certificate unless the CA matches devices by external ID.
+      - case: you can access the device
+        repair: >-
+          Re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first. The old
+          authenticator remains, so delete it once the device has enrolled.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o identity.jwt
         warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
         risky: true
-      - repair: >-
-          If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
-          external ID.
-      - repair: If the certificate's dates are valid, correct the controller's clock.
-        command: '@show-clock'
-        run-on: the controller's host
-        for: clock-wrong
-      - repair: 'If the controller issued it and you cannot access the device, allow the certificate until it is renewed:'
-        warning: anyone with a copy of the expired certificate and its key can authenticate in the meantime.
-        risky: true
-        for: any
-      - recipe: recipe-allow-expired-certificate
+      - case: otherwise
+        repair: Allow the certificate until it is renewed.
+        recipe: recipe-allow-expired-certificate
         with: {identity: '{identityId}', policy: '{authPolicyId}'}
+        warning: anyone with a copy of the expired certificate and its key can authenticate in the meantime.
         risky: true
         for: any
       - prevent: >-
@@ -273,6 +291,7 @@ signatures:
     steps:
       - check: Check that the router is online, which confirms that its certificate is known.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.
       - check: If the router is offline, review its log.
       - repair: If it is online, point devices directly at the controller instead of the API proxy.
 
@@ -322,6 +341,7 @@ signatures:
         check: read the `error` field.
     steps:
       - repair: Fix any database or disk problem reported in `error`.
+        recipe: inner-error
       - repair: Restart the controller to reload the CAs.
         command: '@restart ziti-controller'
         run-on: the controller's host

@@ -26,27 +26,31 @@ signatures:
         if: {text: [secondary external jwt]}
       - {id: allowed-signers-does, if: {text: [allowed signers does not contain]}}
     steps:
-      - repair: >-
-          Have the client authenticate with a method that the policy allows, such as its certificate.
-        for: not secondary-external-jwt or allowed-signers-does
       - repair: Log in at the provider whose signer the policy requires, which the error names.
         for: secondary-external-jwt
       - check: Review the identity's auth policy.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
+        expect: the methods that it allows under `primary`, and any required signer under `secondary`.
       - repair: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
         warning: this affects every identity with the policy. The CLI replaces the list, so repeat its signers.
         for: allowed-signers-does
         risky: true
-      - repair: To let the provider alone authenticate users, allow external JWTs in the policy.
+      - case: to keep the policy
+        repair: >-
+          Have the client authenticate with a method that the policy allows, such as its certificate.
+        for: not secondary-external-jwt or allowed-signers-does
+      - case: to allow this provider for one user
+        repair: Assign a policy that allows it.
+        command: ziti edge update identity {identityId} -P {.policy|the policy name}
+        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+        risky: true
+      - case: to allow it for everyone with this policy
+        repair: Allow external JWTs as a primary method.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
         warning: >-
           every identity with this policy can then authenticate with a token instead of its certificate or password,
           from any signer unless the policy lists some. In 2.x, the update clears the policy's tags.
         for: not secondary-external-jwt or allowed-signers-does
-        risky: true
-      - repair: To allow it for this user only, assign another policy instead.
-        command: ziti edge update identity {identityId} -P {.policy|the policy name}
-        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
         risky: true
     see-also: In 2.0 and later, the controller gives no reason for a rejected authentication.
 
@@ -88,16 +92,17 @@ signatures:
         check: run `ziti edge list auth-policies`.
         after: [write-authentication-policy]
     steps:
-      - check: >-
-          Compare a rejected token's issuer, audience, expiry and identity claim with the signer, and correct
-          whichever differs.
+      - check: Compare a rejected token's issuer, audience, expiry and identity claim with the signer.
         command: ziti edge list ext-jwt-signers -j
-      - check: >-
-          If they match, check that an identity has the user's external ID and that its auth policy allows the signer.
+        expect: the same `issuer` and `audience`, and a `claimsProperty` that the token has.
+      - case: one differs
+        repair: Correct it at the provider or in the signer.
+      - case: all users are affected
+        check: Check that the controller can reach the provider and whether the signer changed.
+      - case: otherwise
+        check: Check that an identity has the user's external ID and that its auth policy allows the signer.
       - prevent: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
         versions: '>=2.0 <2.1'
-      - check: >-
-          If all users are affected, check that the controller can reach the provider and whether the signer changed.
     see-also: >-
       In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
       with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
@@ -156,21 +161,27 @@ signatures:
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
         command: ziti ops verify ext-jwt-signer oidc {.signer|the signer name} --controller-url {.url|the URL} --authenticate
+        expect: the token's issuer, audience and claims.
         run-on: a host with a browser
         versions: '>=1.5'
       - check: Check the signer's issuer, audience and claims property.
         command: ziti edge list ext-jwt-signers -j
-      - repair: If the identity's external ID is wrong, correct it.
+        expect: the same values as in the token.
+      - case: the identity's external ID is wrong
+        repair: Correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
         for: not claim-missing or wrong-audience or signer-not-allowed
-      - repair: If the user's auth policy does not allow this signer, assign one that does.
+      - case: the user's auth policy does not allow this signer
+        repair: Assign one that does.
         command: ziti edge update identity {.name,identityId|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
         for: not claim-missing or wrong-audience or no-identity
-      - repair: If the token lacks a claim or audience that it should have, add it at the identity provider.
+      - case: the token lacks a claim or audience that it should have
+        repair: Add it at the identity provider.
         for: not no-identity or signer-not-allowed
-      - repair: If the signer's settings are wrong, correct them using the options in `--help`.
+      - case: the signer's settings are wrong
+        repair: Correct them using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
@@ -214,18 +225,22 @@ signatures:
         check: no identity has the logged `identityId`.
       - {id: by-id, if: {text: [identity with id … not found, 'claims type [identity id]']}}
     steps:
-      - repair: If the user has no identity, create one.
+      - check: Compare the logged ID with that of the user's identity.
+        command: ziti edge list identities 'true limit none'
+        expect: no identity with the logged ID.
+        for: by-id
+      - case: the user has no identity
+        repair: Create one.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
         for: not internal-id
-      - repair: If the user has an identity, set its external ID.
+      - case: the logged value is the right kind of ID for your users
+        repair: Make it the external ID of the user's identity.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
         for: not internal-id
-      - check: Compare the logged ID with that of the user's identity.
-        command: ziti edge list identities 'true limit none'
-        for: by-id
-      - repair: If all users are affected, have the signer match the right claim against external IDs.
+      - case: all users are affected
+        repair: Have the signer match the right claim against external IDs.
         command: ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} -c {.claim} -x
         warning: >-
           users matched by the old claim or by internal ID are locked out. This also clears the signer's cached keys
@@ -247,8 +262,11 @@ signatures:
     steps:
       - check: Compare the signer's `claimsProperty` with the claims in the token.
         command: ziti edge list ext-jwt-signers -j
-      - repair: If the property is correct, configure the provider to include that claim.
-      - repair: If the property is wrong, correct it.
+        expect: a `claimsProperty`, such as `email`, that the token lacks.
+      - case: the property is correct
+        repair: Configure the provider to include that claim.
+      - case: the property is wrong
+        repair: Correct it.
         command: ziti edge update ext-jwt-signer {.signer,externalJwtSignerId|the signer name} -c {.claim}
         warning: users matched by the old claim are locked out.
     samples:
@@ -301,14 +319,10 @@ signatures:
     steps:
       - check: Test the JWKS endpoint.
         command: '@curl -v {jwksEndpoint|the JWKS URL}'
+        expect: JSON with a `keys` list.
         run-on: the controller's host
         warning: do not restart the controller until this works; that clears its cached keys.
         for: not did-not-parse or illegal-base64-data
-      - repair: >-
-          If the test fails, allow the controller to reach the provider in DNS and firewalls, or restore the
-          provider. Versions 1.6.20 and 2.0.3 ignore `HTTPS_PROXY`.
-        for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
-        risky: true
       - repair: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
         warning: >-
@@ -329,10 +343,17 @@ signatures:
           endpoint.
         warning: with a static certificate, users are locked out when the provider rotates its key.
         for: illegal-base64-data
-      - repair: If the JWKS URL is wrong, update the signer with CLI 1.6.1 or later.
+      - case: the JWKS URL is wrong
+        repair: Update the signer with CLI 1.6.1 or later.
         command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
         warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
         for: not did-not-parse or illegal-base64-data
+      - case: the test fails
+        repair: >-
+          Allow the controller to reach the provider in DNS and firewalls, or restore the provider. Versions 1.6.20
+          and 2.0.3 ignore `HTTPS_PROXY`.
+        for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
+        risky: true
     see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
       were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).
@@ -444,6 +465,7 @@ signatures:
     steps:
       - check: Look up the signer's issuer.
         command: ziti edge list ext-jwt-signers -j
+        expect: an `issuer`, which the token's `iss` claim must match.
       - repair: Configure the provider or custom signer to put exactly that value in the `iss` claim.
     see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
     samples:
@@ -500,13 +522,17 @@ signatures:
     steps:
       - check: Compare the token's `aud` claim with the signer's audience.
         command: ziti edge list ext-jwt-signers -j
-      - repair: If the token's audience is wrong, correct it at the identity provider.
-      - repair: If the signer's audience is wrong, correct it.
+        expect: an `audience` that `aud` does not list. It is usually the provider's client ID or API name.
+      - case: the token's audience is wrong
+        repair: Correct it at the identity provider.
+      - case: the signer's audience is wrong
+        repair: Correct it.
         command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} -a {.audience}
         warning: >-
           this affects every user of the signer. Never use another application's audience, because its tokens would
           then be accepted too. In 2.x, the update clears the signer's tags.
-      - repair: If clients send the wrong token, set the target token to ACCESS or ID.
+      - case: clients send the wrong token
+        repair: Set the target token to ACCESS or ID.
         command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} --target-token {.access|ACCESS or ID}
         warning: >-
           a wrong value locks out every user of the signer once their clients refresh it. In 2.x, the update clears
@@ -593,16 +619,17 @@ signatures:
         check: read the `error` field.
         if: {not-text: [issuer is nil]}
     steps:
-      - check: Check that the signer has an issuer. If it was just deleted, no action is needed.
+      - check: Look up the signer.
         command: ziti edge list ext-jwt-signers -j
-      - repair: If the issuer is missing, set it.
+        expect: an `issuer`. If the signer was just deleted, no action is needed.
+      - case: the issuer is missing
+        repair: Set it.
         command: ziti edge update ext-jwt-signer '{name,extJwtId|the signer name}' -l {.issuer}
         warning: >-
           use only your own provider's issuer, because its tokens will grant network access. In 2.x, the update clears
           the signer's tags.
-      - repair: >-
-          If a database read failed, fix the database or disk, then save the signer with its current name to force a
-          reload.
+      - case: a database read failed
+        repair: Fix the database or disk, then save the signer with its current name to force a reload.
         command: ziti edge update ext-jwt-signer '{name,extJwtId|the signer name}' -n '{name|the signer name}'
         warning: in 2.x, the update clears the signer's tags.
         for: unreadable
@@ -639,6 +666,8 @@ signatures:
     steps:
       - repair: Wait a few minutes for the user to finish logging in at the provider.
         for: just-began
-      - repair: If authentication never succeeds, upgrade the client.
-      - repair: If all users are affected, make sure that the proxy forwards the `Authorization` header.
+      - case: all users are affected
+        repair: Make sure that the proxy forwards the `Authorization` header.
         run-on: the proxy
+      - case: authentication never succeeds
+        repair: Upgrade the client.

@@ -35,15 +35,18 @@ signatures:
     steps:
       - investigate: Read the `error` field, and look for a nearby `identity not found by externalId` message.
         for: not no-error
-      - repair: If the token has expired, ask the user to log in at the provider again.
+      - case: the token has expired
+        repair: Ask the user to log in at the provider again.
         for: not claims
-      - repair: If that message appears, set the identity's external ID to the claim ID in `error`.
+      - case: that message appears
+        repair: Set the identity's external ID to the claim ID in `error`.
         command: ziti edge update identity {.name|the identity name} -x {externalid|the external ID}
         warning: >-
           verify who owns this ID; they gain this identity's access. A device whose certificate maps to the old external
           ID is locked out.
         if: {known: externalid}
-      - repair: If all users are affected, correct the signer using the options in `--help`.
+      - case: all users are affected
+        repair: Correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
           this clears the signer's cached keys and tags. All its users are locked out for as long as the provider is
@@ -70,6 +73,7 @@ signatures:
         run-on: the device
       - check: If the account is correct, find the identity that has its external ID.
         command: ziti edge list identities 'externalId="{.externalid|the external ID}"'
+        expect: one row, with the identity's name.
       - repair: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
         command: >-
           ziti edge update identity {.wrong|the wrong identity} -x '' &&
@@ -106,6 +110,7 @@ signatures:
     steps:
       - check: Check that the cluster has a leader and that all members are connected.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
       - repair: Restart the peer identified in the message so that it republishes its certificate.
         command: '@restart ziti-controller'
@@ -195,6 +200,7 @@ signatures:
     steps:
       - check: Check whether OIDC discovery returns 404 for the hostname that clients use.
         command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
+        expect: 404 while the hostname is not served, and 200 afterward.
       - repair: >-
           Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, keeping the other
           entries, then restart the controllers one at a time.
@@ -264,6 +270,7 @@ signatures:
     steps:
       - check: Check for a cluster leader, and restore one first if there is none.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
       - repair: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
@@ -318,6 +325,7 @@ signatures:
         run-on: the device
       - check: If all clients fail, check that their address presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: the controller's issuer. Another issuer means that a proxy terminates TLS.
         run-on: an external host
         for: no-client-certificate
       - repair: If the certificate is a proxy's, switch the proxy to TLS passthrough.
@@ -326,6 +334,7 @@ signatures:
         for: no-client-certificate
       - check: Check whether the CA was deliberately removed or disabled.
         command: ziti edge list cas
+        expect: the flags V (verified) and E (authentication enabled) on a CA that is in use.
         for: not-issued-by
       - repair: Replace the identity's expired certificate.
         command: zlog rules show login-cert-expired

@@ -25,14 +25,13 @@ signatures:
         check: >-
           there are many failures per minute or many usernames. The `authentication` events record the source address.
     steps:
-      - repair: Retry with the correct password, and update any script or saved login that has an old one.
-      - repair: >-
-          If the user forgot the password, reset it. Update any client that stores it, or its retries may lock the
-          identity.
+      - case: there are many failures or many usernames
+        repair: Block their source; the `authentication` events record its address.
+      - case: the user forgot the password
+        repair: Reset it. Update any client that stores it, or its retries may lock the identity.
         command: ziti edge update authenticator updb --identity {identityId}
-      - repair: >-
-          If there are many failures or many usernames, block their source; the `authentication` events record its
-          address.
+      - case: otherwise
+        repair: Retry with the correct password, and update any script or saved login that has an old one.
     see-also: >-
       Versions before 1.6.2 do not log wrong passwords. Later versions also emit a failed `authentication` event with
       the remote address and reason, if subscribed under `events`. C SDK clients (ziti-edge-tunnel, desktop and
@@ -63,6 +62,7 @@ signatures:
     steps:
       - check: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
+        expect: no row with exactly the logged username. Look for a similar spelling.
       - repair: If the identity should have a password but has none, create one.
         command: ziti edge create authenticator updb {.identity} {.new-username|the username}
       - check: If even `admin` is unknown, check the startup log to find out why the database is empty.
@@ -98,10 +98,12 @@ signatures:
           one at a time, and only while there is a leader.
         versions: <2.0
         impact: stop
-      - repair: Authenticate to the management API and copy `token` from the response.
+      - case: an administrator can still log in
+        repair: Authenticate to the management API and copy `token` from the response.
         command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         run-on: the controller's host
-      - repair: >-
+      - case: an administrator can still log in
+        repair: >-
           Unlock the identity through the API, because the CLI has no command for it. By default, the lockout does not
           expire.
         command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
@@ -109,9 +111,33 @@ signatures:
         warning: unlocking the identity allows any password-guessing attack to resume.
         risky: true
         for: any
+      - case: the only administrator of a standalone controller is locked out
+        repair: >-
+          Stop the controller, back up its database file and add a debug administrator with a new username. Then start
+          it again.
+        command: ziti ops db add-debug-admin {.dbfile|the database file} {.new-username|an unused username} {.password}
+        run-on: the sole controller's host, as the service user
+        warning: do not do this in a cluster, because the controllers' databases would diverge.
+        risky: true
+        for: any
+      - case: a cluster's only administrator is locked out
+        repair: >-
+          Add the debug administrator to a new snapshot and restore it with `zlog rules show recipe-restore-cluster`.
+        command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
+        run-on: the leader's host, as the service user
+        warning: >-
+          this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
+        risky: true
+        for: any
+      - repair: If you added a debug administrator, use it to unlock the original one, then delete it.
+        command: ziti edge delete identity debug-admin
+        warning: confirm first that the original administrator can log in, or you will be locked out again.
+        risky: true
+        for: any
       - investigate: >-
           Find out whether a script logs in frequently as this identity, because 1.x also counts successful attempts.
         versions: <2.0
+        for: resolved
       - prevent: >-
           Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-max-attempts {.number}
@@ -120,31 +146,13 @@ signatures:
           In 2.x, the update clears the policy's tags.
         versions: <2.0
         risky: true
+        for: resolved
       - prevent: Restore the previous limit after the upgrade.
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-max-attempts {.previous-limit|the previous limit}
-        versions: <2.0
         warning: in 2.x, the update clears the policy's tags.
+        versions: <2.0
         risky: true
-      - check: If the locked identity is an administrator, check whether another administrator can log in.
-      - repair: >-
-          If the only administrator is locked out, stop the controller, back up its database file and add a debug
-          administrator with a new username. Then start it again.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.new-username|an unused username} {.password}
-        run-on: the sole controller's host, as the service user
-        warning: do not do this in a cluster, because the controllers' databases would diverge.
-        risky: true
-      - repair: >-
-          If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore it
-          with `zlog rules show recipe-restore-cluster`.
-        command: '@controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.new-username|an unused username} {.password}'
-        run-on: the leader's host, as the service user
-        warning: >-
-          this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
-        risky: true
-      - repair: If you added a debug administrator, use it to unlock the original one, then delete it.
-        command: ziti edge delete identity debug-admin
-        warning: confirm first that the original administrator can log in, or you will be locked out again.
-        risky: true
+        for: resolved
     see-also: >-
       Later attempts log `identity is disabled`, even with a certificate. If the `admin` policy has a limit (`default`
       has none), anyone who can reach the API can lock it out. The 1.x counter bug is openziti/ziti#3333, fixed in
@@ -221,20 +229,24 @@ signatures:
       - {id: does-not-allow, if: {text: [does not allow updb]}}
       - {id: invalid-certificate-authentication, if: {text: [invalid certificate authentication]}}
     steps:
-      - repair: >-
-          If the user has a method that the auth policy allows, such as the identity provider, authenticate with that.
       - check: Check which methods the auth policy allows.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - repair: If this identity needs the rejected method, assign a policy that allows it.
+        expect: the rejected method is not allowed.
+      - case: the user has a method that the policy allows
+        repair: Authenticate with that method.
+      - case: only this identity needs the rejected method
+        repair: Assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
         risky: true
-      - repair: Allow certificates in the policy only if every identity that uses it needs them.
+      - case: every identity with the policy needs certificates
+        repair: Allow them.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy. In 2.0, it also clears its tags.
         for: not does-not-allow
         risky: true
-      - repair: Allow passwords in the policy only if every identity that uses it needs them.
+      - case: every identity with the policy needs passwords
+        repair: Allow them.
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-allowed
         warning: this allows passwords for every identity with the policy. In 2.0, it also clears its tags.
         for: not invalid-certificate-authentication
@@ -267,6 +279,7 @@ signatures:
     steps:
       - check: Check whether the auth policy still exists.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
+        expect: no row if it was deleted.
       - repair: If the policy no longer exists, assign the identity another one.
         command: ziti edge update identity {identityId} -P default
         warning: >-
@@ -275,6 +288,7 @@ signatures:
         risky: true
       - check: If several identities are affected, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+        expect: no findings if the database is consistent.
 
   - id: login-password-record-unreadable
     aliases: [invalid-auth]

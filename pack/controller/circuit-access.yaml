@@ -88,7 +88,10 @@ signatures:
       - {id: rejected-terminator, if: {text: [controller rejected create terminator]}}
     steps:
       - check: Check which of the two lists is missing the router.
-        command: ziti edge list service edge-routers {.service} 'limit none'; ziti edge list identity edge-routers {.identity} 'limit none'
+        command: |-
+          ziti edge list service edge-routers {.service} 'limit none';
+          ziti edge list identity edge-routers {.identity} 'limit none'
+        expect: the router in both. Each list that lacks it needs a policy.
         for: [not tunnel-create, no-router-policy]
       - repair: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service,hosted-service} --edge-router-roles @{routerId,router-name}
@@ -102,6 +105,7 @@ signatures:
         for: resolved
       - confirm: After 3 minutes, confirm that the router has a terminator for the service.
         command: ziti edge list terminators 'service.name="{.service,hosted-service}"'
+        expect: a row with this router.
         for: rejected-terminator
     see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
@@ -133,6 +137,7 @@ signatures:
     steps:
       - check: Check the terminator's Binding column.
         command: ziti edge list service terminators {.service}
+        expect: '`edge`, `tunnel` or `edge_transport`. `transport` cannot encrypt.'
         for: terminator-did-not
       - repair: >-
           Restart the end that sent no key: the client for `initiator`, or the host for `terminator` unless its
@@ -143,8 +148,6 @@ signatures:
           If the binding is `transport`, create a terminator that supports encryption at the same address. Add any
           `--instance-id`, `--cost` and `--precedence` of the old one.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-        for: terminator-did-not
-      - check: Test the service. Dials that use the old terminator will still fail.
         for: terminator-did-not
       - repair: If you created a new terminator, delete the old one, leaving encryption enabled.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
@@ -176,15 +179,17 @@ signatures:
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
         confirmed-by: [tunneling not enabled]
     steps:
-      - repair: >-
-          If the router should be a tunneler, enable tunneling. Otherwise, remove the `tunnel` listener from its
-          configuration.
+      - case: the router should be a tunneler
+        repair: Enable tunneling.
         command: ziti edge update edge-router {routerId,router-name|the router name} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
         risky: true
         for: any
+      - case: otherwise
+        repair: 'Remove the entry with `binding: tunnel` from `listeners` in the configuration.'
+        run-on: the router's host
       - repair: Restart the router if it has exited or the error persists.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -214,14 +219,16 @@ signatures:
         cause: The controller did not respond within 30 seconds, or the control channel closed.
         if: {text: [timeout, channel closed]}
     steps:
-      - repair: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
+      - case: the router should be a tunneler
+        repair: Enable tunneling. systemd then restarts it automatically.
         command: ziti edge update edge-router {node.routerId|the ID that ziti fabric list routers shows} --tunneler-enabled
         warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
         for: [not timeout, any]
         risky: true
-      - repair: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
+      - case: it should not be a tunneler
+        repair: Remove the `tunnel` listener from its configuration and start it.
         command: '@start ziti-router'
         run-on: the router's host
         for: not timeout
@@ -298,15 +305,18 @@ signatures:
         if: {text: [no api session token, does not match api session identity]}
       - {id: api-session, if: {text: [api session token, does not match api session identity]}}
     steps:
-      - check: Check that the policy advisor shows Dial as Y for the client.
+      - check: Check the client's access.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
+        expect: '"Dial: Y".'
         for: [no-service-policy, not api-session]
-      - repair: If Dial is N and access was removed by mistake, recreate the Dial policy.
+      - case: Dial is N and access was removed by mistake
+        repair: Recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.
         risky: true
         for: not api-session
-      - repair: If Dial is Y, restart the client to get a new API session. This drops its connections.
+      - case: Dial is Y
+        repair: Restart the client to get a new API session. This drops its connections.
         run-on: the client's host
         for: not api-session
       - repair: Restart the client to get a new API session. This drops its connections.

@@ -33,26 +33,37 @@ signatures:
       - cause: The service has no `host.v1` or `host.v2` config, which a tunneler needs to host it.
         check: run `ziti edge list service configs` for the service.
     steps:
-      - repair: >-
-          Start the tunneler or application that hosts the service, and keep it running whenever the service is
-          needed.
-      - check: If it was running, check that it has Bind access and a router in common with the service.
-        command: ziti edge policy-advisor identities {.hosting-identity} {.service,serviceId|the service} -q
+      - check: Check who may host the service.
+        command: ziti edge policy-advisor services {.service,serviceId|the service} -q
+        expect: 'OKAY and "Bind: Y" for the hosting identity.'
         for: no-service-policy or no-router-policy or router-offline
-      - repair: If Bind is N, create a Bind policy for the hosting identity.
-        command: ziti edge create service-policy bind-{serviceId|the service} Bind --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
+      - case: the hosting tunneler or application has stopped
+        repair: Start it.
+        command: '@start ziti-edge-tunnel'
+        run-on: the hosting tunneler's host
+      - case: 'the hosting identity is missing or shows "Bind: N"'
+        repair: Create a Bind policy for the hosting identity.
+        command: |-
+          ziti edge create service-policy bind-{serviceId|the service} Bind \
+            --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
         warning: verify the identity first, because it will receive the service's client traffic.
         risky: true
-      - repair: If there is no common router, assign one of the hosting identity's routers to the service.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{serviceId|the service} --edge-router-roles @{.router}
+        for: no-service-policy
+      - case: there is no common router
+        repair: Assign one of the hosting identity's routers to the service.
+        command: |-
+          ziti edge create service-edge-router-policy {.policy} \
+            --service-roles @{serviceId|the service} --edge-router-roles @{.router}
         risky: true
-      - check: >-
-          If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
-          require.
+        for: no-router-policy
+      - case: otherwise
+        check: Check the service's configs.
         command: ziti edge list service configs {.service,serviceId|the service}
+        expect: a `host.v1` or `host.v2` config, which tunnelers require. If it has one, run zlog on the host's log.
         for: no-host-config
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {serviceId|the service name or ID}
+        expect: at least one row.
     see-also: >-
       The initiating router repeats the error in `failed to dial fabric`. C SDK clients log `failed to connect,
       reason=…` and `ziti dial failed`, and Go clients log `unable to dial service`. The circuit event's cause is
@@ -89,15 +100,17 @@ signatures:
         check: compare it with the Identity column in `ziti edge list service terminators` for the service.
         if: {known: instance-id}
     steps:
-      - check: List the service's instance IDs, shown in the Identity column.
+      - check: List the service's instance IDs.
         command: ziti edge list service terminators {.service} 'limit none'
+        expect: one for each connected host, in the Identity column.
         for: no-terminator
-      - repair: If {instance-id|the host that you need} is not listed, start its tunneler or application.
+      - case: '{instance-id|the ID} is the right host, but is not listed'
+        repair: Start its tunneler or application.
         if: {known: instance-id}
-      - repair: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
-      - repair: >-
-          If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
-          `listenOptions` in `host.v1`.
+      - case: clients should reach one specific host
+        repair: Dial a listed ID, using `dialOptions.identity` in `intercept.v1` or the SDK's identity dial option.
+      - case: any host may serve any client
+        repair: Remove `bindUsingEdgeIdentity` and `identity` from `listenOptions` in `host.v1`.
         warning: clients that dial a specific host by name will then fail.
     see-also: >-
       The initiating router repeats the error in `failed to dial fabric`. C SDK clients log `failed to connect,
@@ -132,19 +145,24 @@ signatures:
           connected.
         check: the controller logs `disconnected` for the router with no later `{quote:router-accepted}`.
     steps:
-      - check: Find the service's terminating router in the Router column.
+      - check: Find the service's terminating router.
         command: ziti edge list service terminators {.service}
+        expect: its name in the Router column.
       - check: Check whether that router is online, and that it is not disabled.
         command: ziti fabric list routers 'name="{.router}"'
+        expect: ONLINE is true, and DISABLED is false.
         if: {unknown: offline-id}
       - check: Check whether the router in the error is back online, and that it is not disabled.
         command: ziti fabric list routers 'id="{offline-id|the router ID}"'
+        expect: ONLINE is true, and DISABLED is false.
         if: {known: offline-id}
-      - repair: If the router is offline, start it or restore its connection to the controller.
+      - case: the router is offline
+        repair: Start the router, or restore its connection to the controller.
         command: '@start ziti-router'
         run-on: that router's host
         for: stopped
-      - repair: If the router's log shows that it is connected, wait a minute for it to recover, then restart it.
+      - case: the router's log shows that it is connected
+        repair: Wait a minute for it to recover, then restart it.
         command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
@@ -190,11 +208,16 @@ signatures:
     steps:
       - check: List the links and look for the two routers. The table shows their names, and the error their IDs.
         command: ziti fabric list links 'limit none'
+        expect: a link between them, or a chain of links through other routers.
         for: no-link
-      - repair: If they have no link, allow one to reach the other's link listener, or both to reach a third router.
-      - check: If a link should exist, validate both routers' links against the controller.
+      - case: they have no link
+        repair: Allow one to reach the other's link listener, or both to reach a third router.
+      - case: otherwise
+        check: Validate both routers' links against the controller.
         command: ziti fabric validate router-links 'id="{source-id|the first router ID}" or id="{destination-id|the second router ID}"'
-      - repair: If validation finds a mismatch, restart that router.
+        expect: no mismatch.
+      - case: otherwise
+        repair: Restart any router that has a mismatch.
         command: '@restart ziti-router'
         run-on: that router's host
         warning: restarting drops all connections through the router.
@@ -300,20 +323,36 @@ signatures:
     steps:
       - check: Check whether the service ID still exists. A recreated service has a new ID.
         command: ziti edge list services 'id="{serviceId|the service ID}"'
+        expect: one row. None means that it was deleted or recreated.
         if: {unknown: serviceName}
         for: not rejected-terminator
       - check: Check whether the service still exists.
         command: ziti edge list services 'name="{.service}"'
+        expect: one row. None means that it was deleted or renamed.
         for: rejected-terminator
       - check: Check whether the service still exists.
         command: ziti edge list services 'name="{serviceName|the service name}"'
+        expect: one row. None means that it was deleted or renamed.
         if: {known: serviceName}
       - check: If the service exists, check the identity's policies.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with "Dial: Y" for a client or "Bind: Y" for a host.'
         for: [not tunnel-create-terminator, no-service-policy]
-      - repair: If the service was recreated, wait a minute for the client to refresh its service list.
+      - case: 'the client shows "Dial: N" and should have access'
+        repair: Create a Dial policy.
+        command: |-
+          ziti edge create service-policy {.policy} Dial \
+            --service-roles @{.service,serviceName,serviceId|the service} --identity-roles @{.identity}
+        risky: true
+        for: [not tunnel-create-terminator, no-service-policy]
+      - case: the advisor reports another error
+        check: Add `| zlog` to that command to get the repair.
+        for: [not tunnel-create-terminator, no-service-policy]
+      - case: the service was recreated
+        repair: Wait a minute for the client to refresh its service list.
         for: [just-began, not rejected-terminator]
-      - repair: If the client keeps using the old ID, restart it, which drops its connections.
+      - case: the client keeps using the old ID
+        repair: Restart it, which drops its connections.
         run-on: the client's host
         for: not tunnel-create-terminator
       - repair: If the policy advisor shows Bind as N for the router, restore its Bind policy.
@@ -322,6 +361,7 @@ signatures:
         risky: true
       - confirm: After 3 minutes, confirm that the router has a terminator for the service.
         command: ziti edge list terminators 'service.name="{.service}"'
+        expect: a row with this router.
         for: rejected-terminator
     see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
 
@@ -353,11 +393,13 @@ signatures:
         if: {versions: '>=2.0.0 <2.0.3'}
       - {id: hosting, if: {text: [create.terminator]}}
     steps:
-      - check: Check that the policy advisor shows Dial as Y for the client.
+      - check: Check the client's access.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: '"Dial: Y". Otherwise, pipe the output to zlog for the missing policy.'
         for: [no-service-policy, not hosting]
-      - check: Check that the policy advisor shows Bind as Y for the hosting identity.
+      - check: Check the hosting identity's access.
         command: ziti edge policy-advisor identities {.hosting-identity} {.service} -q
+        expect: '"Bind: Y". Otherwise, pipe the output to zlog for the missing policy.'
         for: hosting
       - repair: If Bind is Y, restart the hosting tunneler or application, which drops its connections.
         for: hosting

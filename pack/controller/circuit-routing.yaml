@@ -66,6 +66,7 @@ signatures:
         run-on: the terminating router's host
       - check: Test the connection to the service's server.
         command: '@test-port {.host} {.port}'
+        expect: a connection. A refusal means that nothing is listening, and a timeout points to a firewall or route.
         run-on: the terminating router's host
       - investigate: Search the controller's log for missed heartbeats from routers on the path.
         command: "@log-recent ziti-controller 1h | grep 'heartbeat not received'"
@@ -102,27 +103,26 @@ signatures:
         if: {versions: <2.0}
     steps:
       - investigate: Read the next log message, which identifies the router and the reason.
-      - check: >-
-          If it mentions an `xgress factory` or `invalid address`, find the terminator with the wrong binding or
-          address.
+      - case: it reports `unable to create dialer`
+        repair: Fix the router's `edge:` section and `dialers:` options, then restart it.
+        command: '@restart ziti-router'
+        run-on: that router's host
+        warning: restarting drops all connections through the router.
+      - case: it mentions an `xgress factory` or `invalid address`
+        check: Find the terminator with the wrong binding or address.
         command: ziti fabric list terminators 'service="{serviceId}"'
-      - repair: >-
-          If you found one, create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
+        expect: a misspelled binding, or an address that is not `tcp:<host>:<port>`.
+      - case: it mentions an `xgress factory` or `invalid address`
+        repair: Create a replacement, adding any `--instance-id`, `--cost` and `--precedence` that it has.
         command: ziti fabric create terminator {serviceId} {.router} tcp:{.host}:{.port}
-      - check: If you created a replacement, check that it is listed.
-        command: ziti fabric list terminators 'service="{serviceId}"'
-      - repair: If you replaced a terminator, delete the faulty one.
+        expect: the new terminator's ID. Do not continue without it.
+      - case: it mentions an `xgress factory` or `invalid address`
+        repair: Delete the faulty terminator.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           deleting a terminator is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications
           and routers manage.
         risky: true
-      - repair: >-
-          If the next message reports `unable to create dialer`, fix the router's `edge:` section and `dialers:`
-          options instead, then restart it.
-        command: '@restart ziti-router'
-        run-on: that router's host
-        warning: restarting drops all connections through the router.
     see-also: >-
       The next message contains `xgress factory […] not found` or `cannot dial on invalid address`. The circuit event
       reports only `ROUTER_ERR_GENERIC`.
@@ -178,10 +178,12 @@ signatures:
     steps:
       - check: Check whether the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
+        expect: true in the ONLINE column.
       - check: >-
           If the router is offline or the error persists, test its connection to the controller address under `ctrl:`
           in its configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
+        expect: a connection. A refusal means that nothing is listening, and a timeout points to a firewall or route.
         run-on: the router's host
     see-also: After `failure sending route message`, the attempt fails with `timeout creating routes`.
 

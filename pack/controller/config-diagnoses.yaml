@@ -20,7 +20,9 @@ diagnoses:
       - repair: 'If this is the right file and it is complete, set an unindented `v: 3` at the top.'
         run-on: '{node}'
         for: no-version
-      - repair: Correct the line or setting that the error names.
+      - repair: >-
+          Correct the line or setting that the error names in the configuration file. For a syntax error, check the
+          indentation, quotes and brackets on that line and just above it.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
         for: not nil-not-string or no-version or wrong-type
@@ -75,15 +77,29 @@ diagnoses:
       - {id: data-dir, if: {text: [dataDir configuration missing]}}
       - {id: signing-cert, if: {text: ['[edge.enrollment.cert]', '[edge.enrollment.key]']}}
     remedy:
-      - check: Check whether the configuration has a `db`, `raft` or `cluster` section.
-        command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
+      - check: Find the section that says where the data is.
+        command: '@read-config ziti-controller | grep -nE ''^(db|raft|cluster):'''
+        expect: '`cluster:` in 1.4 and later, `raft:` before 1.4, or `db:` on a standalone controller.'
         run-on: '{node}'
         for: not required-configuration or data-dir
-      - repair: >-
-          Add a `cluster` section (`raft` before 1.4) with the original `dataDir`. For a standalone controller, add
-          `db` with the original database file instead.
+      - case: the section has the other version's name
+        repair: Rename it, and keep its settings.
+        run-on: '{node}'
+        for: not required-configuration or data-dir
+      - case: the controller is a cluster member
+        repair: Add the section, named `raft` before 1.4.
+        write: |
+          cluster:
+            dataDir: <original-directory>
         run-on: '{node}'
         warning: do not use a different path, or the controller will start without its data.
+        for: not required-configuration or data-dir
+      - case: otherwise
+        repair: Add the database file.
+        write: |
+          db: <original-file>
+        run-on: '{node}'
+        warning: with any other file, the controller starts without its data.
         for: not required-configuration or data-dir
       - repair: Add the original `dataDir` to the existing `cluster` section (`raft` before 1.4).
         run-on: '{node}'
@@ -126,8 +142,12 @@ diagnoses:
     resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing. It has since started.'
     remedy:
       - repair: >-
-          Set `ctrl.options.advertiseAddress` to an address that peers can reach, such as `tls:host:6262`. The host
-          must be in the certificate's SANs.
+          Add `advertiseAddress` to the configuration's `ctrl` section. Use the port of `ctrl.listener`, and a host
+          that peers can reach and that is in the certificate's SANs.
+        write: |
+          ctrl:
+            options:
+              advertiseAddress: tls:<host>:<port>
         run-on: '{node}'
         warning: >-
           for an existing member, use the address in `ziti agent cluster list`, or its peers will be unable to reach
@@ -171,9 +191,10 @@ diagnoses:
     remedy:
       - check: Check the service's configuration path and working directory.
         command: systemctl cat ziti-controller
+        expect: the file's path in `ExecStart`. A relative path starts at `WorkingDirectory`.
         run-on: '{node}'
         for: not permission-denied
-      - repair: Correct the path, or restore the file.
+      - repair: Correct that path if the file is elsewhere. Otherwise, restore {bad.path|the file} from a backup.
         run-on: '{node}'
         warning: >-
           do not generate a new configuration for an existing controller. A different `dataDir` would start it without
@@ -214,14 +235,22 @@ diagnoses:
       - {id: permission-denied, if: {text: [permission denied]}}
     remedy:
       - check: Find the process that is using {taken.address|the port}.
-        command: '@show-ports'
+        command: '@show-port {taken.address.port|the port}'
+        expect: its name and PID. No row means that the port is free again, so only start the controller.
         run-on: '{node}'
         for: not cannot-assign-requested or permission-denied
-      - repair: Stop that process. If you need it, move the controller's listener to another port instead.
+      - case: nothing depends on that process
+        repair: Stop it, and disable any service that starts it.
+        command: sudo kill "${PID:?its PID}"
         run-on: '{node}'
-        warning: >-
-          if it is another controller, it may be the one that serves the network. A new port cuts off every router,
-          client and peer that uses the old one. Do not stop another process until you know what depends on it.
+        warning: if it is another controller, it may be the one that serves the network.
+        for: not cannot-assign-requested or permission-denied
+        impact: stop
+        member: '{.another}'
+      - case: otherwise
+        repair: Move that process, or the controller's listener, to another port.
+        run-on: '{node}'
+        warning: a new controller port cuts off every router, client and peer that uses the old one.
         for: not cannot-assign-requested or permission-denied
       - repair: If the address is not assigned to the host, restore it or correct the listener's bind address.
         command: ip addr
@@ -263,9 +292,14 @@ diagnoses:
     remedy:
       - check: Test DNS resolution of the hostname.
         command: '@resolve {dial.address.host|the host in that address}'
+        expect: the member's IP address. No output means that the name still does not resolve.
         run-on: '{node}'
       - repair: Restore the DNS record, or add the name to each member's hosts file.
         warning: do not change the advertised address instead, or the controller must be re-added to the cluster.
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and true in every row of the CONNECTED column.
+        run-on: the leader
     confirm:
       - command: '@resolve {dial.address.host|the host in that address}'
         expect: no output
@@ -308,7 +342,8 @@ diagnoses:
           takes at least three voters in all.
         command: zlog rules show recipe-move-member
         if: {known: change.irreplaceable}
-      - repair: If the move was a mistake, restore the old address, restart the controller and stop here.
+      - case: the move was a mistake
+        repair: Restore the old address, {change.old}, and restart the controller.
         run-on: '{change.member}'
         if: {known: change.leader, unknown: change.irreplaceable}
       - repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
@@ -316,13 +351,14 @@ diagnoses:
           if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
         if: {unknown: change.leader}
-      - recipe: recipe-agent
-      - repair: Transfer leadership to another voter, because a leader cannot add itself again.
+      - case: otherwise
+        repair: Transfer leadership to another voter, because a leader cannot add itself again.
         command: '@cluster transfer-leadership'
-        run-on: '{change.member}, as root'
+        run-on: '{change.member}'
         warning: writes fail for a few seconds.
         if: {known: change.leads}
-      - recipe: recipe-move-member
+      - case: otherwise
+        recipe: recipe-move-member
         with:
           do: Add {change.member} again at its new address, which its certificate's SANs must include. It keeps its data.
           node: '{change.member}'

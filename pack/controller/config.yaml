@@ -151,11 +151,15 @@ signatures:
       - The advertise address changed or is misspelled, in which case the error lists the original name.
       - The certificate belongs to another node, in which case the error lists that node's names.
     steps:
-      - repair: If `ctrl.options.advertiseAddress` is wrong, set it to a name in the SANs and restart the controller.
-      - repair: Otherwise, add the host to the certificate's SANs.
+      - case: '`ctrl.options.advertiseAddress` is wrong'
+        repair: Set it to a name in the SANs and restart the controller.
+      - case: '`ctrl.options.advertiseAddress` is wrong'
+        repair: Add an existing member to the cluster again, at its new address.
+        command: zlog rules show recipe-move-member
+      - case: otherwise
+        repair: Add the host to the certificate's SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the other SANs and the SPIFFE ID, or peers will reject the new certificate.
-      - repair: If a member's address changed, add it to the cluster again.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:

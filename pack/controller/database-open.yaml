@@ -35,6 +35,7 @@ signatures:
     steps:
       - check: Find the process that has the database open.
         command: sudo fuser -v {path|the database file}
+        expect: the PID that holds the lock.
         run-on: the controller's host
         for: timeout
       - repair: Stop that process, and start the controller.
@@ -50,27 +51,27 @@ signatures:
         run-on: the controller's host
         warning: do not delete files in the data directory.
         for: no-space-left
-      - check: >-
-          Check that the path is correct and that the service user can write to the file. If so, `invalid database`
-          means that the file is corrupt.
+      - check: Check the path and its permissions.
         command: sudo namei -l {path|the database file}
+        expect: a file that the service user can write to. If so, `invalid database` means that the file is corrupt.
         run-on: the controller's host
         for: not timeout or permission-denied or no-space-left
-      - repair: If the file is corrupt and the cluster has other members, reset this controller and rejoin it.
+      - case: the file is corrupt and the cluster has other members
+        repair: Reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
         risky: true
-      - repair: If the file is corrupt and this is the cluster's only member, restore the latest backup.
+      - case: the file is corrupt and this is the cluster's only member
+        repair: Restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
         risky: true
-      - repair: >-
-          If the file is corrupt and this is a standalone controller, move the file aside and put the latest backup in
-          its place.
+      - case: the file is corrupt and this is a standalone controller
+        repair: Move the file aside and put the latest backup in its place.
         warning: all changes since the backup will be lost.
         for: not timeout or permission-denied or no-space-left or agent-error-performing-2
         risky: true
@@ -244,6 +245,7 @@ diagnoses:
     remedy:
       - check: Find the missing part of the path and locate any database files on the host.
         command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
+        expect: the first missing directory, and then any database that is elsewhere.
         run-on: '{node}'
       - repair: Mount the data volume or correct the configured path, then start the controller.
         command: '@start ziti-controller'
@@ -251,6 +253,10 @@ diagnoses:
         warning: >-
           do not create the directory. The controller would start with an empty database and no identities or
           services.
+      - confirm: Confirm that the controller stays up.
+        command: '@status ziti-controller'
+        expect: it is still running a minute after its start.
+        run-on: '{node}'
     confirm:
       - {command: "sudo ls -ld {gone.path}", expect: "no such file or directory"}
     alternatives:
@@ -279,32 +285,40 @@ diagnoses:
     remedy:
       - investigate: Check the disk for errors before reusing it.
         command: sudo dmesg | grep -iE 'i/o error|bad sector'
+        expect: no output. Otherwise, replace the disk first.
         run-on: '{node}'
         warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
-      - repair: 'If the cluster has other members, reset {node} and rejoin it:'
-        warning: anything that exists only on {node} will be lost.
-        for: not standalone
-        risky: true
-      - recipe: recipe-rejoin-node
-        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
-        for: not standalone
-        risky: true
-      - repair: If this is the cluster's only member, restore the latest backup instead.
+      - case: this is a standalone controller
+        repair: Replace its `db:` file with the latest backup.
+        command: |-
+          sudo test -s "${COPY:?the latest good backup}" -a ! -e {bad.db|the db path}.damaged &&
+          @stop ziti-controller &&
+          sudo mv -n {bad.db|the db path} {bad.db|the db path}.damaged &&
+          sudo cp -n "$COPY" {bad.db|the db path} &&
+          sudo chown --reference={bad.db|the db path}.damaged {bad.db|the db path} &&
+          @start ziti-controller && @status ziti-controller
+        run-on: '{node}'
+        warning: all changes since the backup will be lost.
         if: {unknown: node.other-voters}
+        impact: stop
+        member: '{.another}'
+        for: not clustered
+        risky: true
+      - case: this is the cluster's only member
+        repair: Restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
+        if: {unknown: node.other-voters}
         impact: reset
         member: '{node}'
         for: not standalone
         risky: true
-      - repair: If this is a standalone controller, replace its `db:` file with the latest backup.
-        if: {unknown: node.other-voters}
-        command: ': "${COPY:?the latest good backup}" && sudo test -s "$COPY" -a ! -e {bad.db|the db path}.damaged && @stop ziti-controller && sudo mv -n {bad.db|the db path} {bad.db|the db path}.damaged && sudo cp -n "$COPY" {bad.db|the db path} && sudo chown --reference={bad.db|the db path}.damaged {bad.db|the db path} && @start ziti-controller && @status ziti-controller'
-        run-on: '{node}'
-        warning: all changes since the backup will be lost.
-        impact: stop
-        member: '{.another}'
-        for: not clustered
+      - case: otherwise
+        repair: Reset {node} and rejoin it.
+        recipe: recipe-rejoin-node
+        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+        warning: anything that exists only on {node} will be lost.
+        for: not standalone
         risky: true
     confirm:
       - command: bbolt check "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db"
@@ -332,13 +346,31 @@ diagnoses:
     cause: It cannot start until that process releases the lock.
     resolved-summary: '{node} could not open its storage while another process held the lock. It has since opened it.'
     remedy:
-      - check: List the processes that have the database open (`raft.db` in a cluster).
+      - check: List the processes that have the database open.
         command: sudo fuser -v {lock.path,.database|the raft.db or db file}
+        expect: the PID that holds the lock. No output means that the lock is free again.
         run-on: '{node}'
-      - repair: Stop the one that is not the service's main process, and keep it from using this directory.
-        command: '@status ziti-controller'
+        if: {known: lock.path}
+      - check: List the controller processes, with their start times and services.
+        command: ps -C ziti -o pid,lstart,unit,args
+        expect: two controllers with the same data directory. The older one holds the lock.
+        run-on: '{node}'
+        if: {unknown: lock.path}
+      - repair: >-
+          Stop the extra process: the newer one, unless the older is a leftover. If a service starts it, disable that
+          service or give it its own data directory.
+        command: sudo kill "${PID:?its PID}"
         run-on: '{node}'
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.
+        impact: stop
+        member: '{.another}'
+      - repair: Start the controller's service, unless it is running.
+        command: '@start ziti-controller'
+        run-on: '{node}'
+      - confirm: Confirm that only one controller is running.
+        command: ps -C ziti -o pid,lstart,unit,args
+        expect: one row with `controller run`.
+        run-on: '{node}'
     confirm:
       - command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
         expect: two processes
@@ -375,12 +407,12 @@ diagnoses:
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
         member: '{node}'
-      - repair: >-
-          Choose a version. To keep {node}'s data, reinstall the newer version there, start it, upgrade
-          {node.alike-voters}, and skip the reset.
+      - case: to keep {node}'s data
+        repair: Reinstall the newer version there, start it, and upgrade {node.alike-voters}.
         warning: the cluster is read-only from the start of {node} until every member runs the same version.
         if: {known: node.alike-voters}
-      - repair: To keep the older version, reset {node} and add it back. It gets the data from {node.alike-voters}.
+      - case: to keep the older version
+        repair: Reset {node} and add it back. It gets the data from {node.alike-voters}.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
@@ -388,30 +420,29 @@ diagnoses:
         if: {known: node.alike-voters}
         risky: true
         for: any
-      - repair: Reinstall the newer version, which preserves all data.
+      - case: to keep all data
+        repair: Reinstall the newer version.
         run-on: '{node}'
         warning: a cluster is read-only while its members run different versions.
         if: {unknown: node.alike-voters}
-      - repair: Start the controller.
+      - case: to keep all data
+        repair: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
         if: {unknown: node.alike-voters}
-      - check: If you must keep the older version, check whether other members run it and have a leader.
-        if: {unknown: node.alike-voters}
-        command: '@cluster list'
-        run-on: another member, as root
-      - repair: >-
-          If you must keep the older version and the other members run it with a leader, reset this member and rejoin
-          it.
+      - case: to keep the older version, if the other members run it and have a leader
+        repair: Reset this member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         impact: reset
         member: '{node}'
         if: {unknown: node.alike-voters}
         risky: true
-      - repair: >-
-          If you must keep the older version and have no such members, restore the backup created by the upgrade. For a
-          standalone controller, follow `zlog rules show db-version-unsupported` instead.
+        for: any
+      - case: to keep the older version without such members
+        repair: >-
+          Restore the backup created by the upgrade. For a standalone controller, follow `zlog rules show
+          db-version-unsupported` instead.
         command: zlog rules show recipe-restore-alone
         warning: >-
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
@@ -419,6 +450,11 @@ diagnoses:
         member: '{node}'
         if: {unknown: node.alike-voters}
         risky: true
+        for: any
+      - confirm: Confirm that the controller stays up.
+        command: '@status ziti-controller'
+        expect: it is still running a minute after its start.
+        run-on: '{node}'
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database

@@ -22,13 +22,17 @@ signatures:
     steps:
       - check: In a cluster, check whether this member failed to restore a snapshot.
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        expect: no output if no restore failed.
         run-on: the controller's host
-      - repair: If no restore failed and the messages continue, restart the controller.
+      - case: no restore failed and the messages continue
+        repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
         risky: true
-      - repair: >-
-          If a cluster member logged `failed to restore snapshot`, or a restart does not help it, reset it and rejoin
-          it.
+        impact: stop
+      - case: a cluster member's restore failed, or a restart does not help it
+        repair: Reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
         risky: true
@@ -67,16 +71,18 @@ signatures:
       - repair: Preserve the file.
       - check: >-
           Check that the configured path names the database and not another file. If it does, the database is corrupt.
-      - repair: If the file belongs to one of several cluster members, reset that member and rejoin it.
+      - case: the file belongs to one of several cluster members
+        repair: Reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that member will be lost. Do not initialize it after the reset.
         risky: true
-      - repair: If this is the cluster's only member, restore the latest backup.
+      - case: this is the cluster's only member
+        repair: Restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         risky: true
-      - repair: >-
-          If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
+      - case: this is a standalone controller
+        repair: Put the latest backup in place of its `db:` file, with the same owner.
         warning: all changes since the backup will be lost.
         risky: true
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
@@ -113,20 +119,22 @@ signatures:
       - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.
     steps:
       - repair: Stop restarting the controller, and preserve its files.
-      - repair: If the cluster has other members, reset this controller and rejoin it.
+      - case: the cluster has other members
+        repair: Reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
         for: any
-      - repair: If this is the cluster's only member, restore the latest backup.
+      - case: this is the cluster's only member
+        repair: Restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
         impact: reset
         risky: true
         for: any
-      - repair: >-
-          If this is a standalone controller, put the latest backup in place of its `db:` file, with the same owner.
+      - case: this is a standalone controller
+        repair: Put the latest backup in place of its `db:` file, with the same owner.
         warning: all changes since the backup will be lost.
         risky: true
         for: any
@@ -197,34 +205,35 @@ signatures:
         run-on: the controller's host
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
-      - repair: Reinstall the newer version. This preserves all data.
-        run-on: the controller's host
-      - repair: Start the controller, which completes the fix.
-        command: '@start ziti-controller'
-        run-on: the controller's host
-      - repair: If you must downgrade permanently instead, stop the controller and back up the database directory.
+      - repair: If you intend to downgrade, back up the database directory.
         command: sudo cp -aH {.dir|the directory} {.safe-dir|a directory on another disk}/
         run-on: each controller's host
-      - repair: >-
-          If you are downgrading a standalone controller, restore the backup created by the upgrade, whose timestamp
-          matches `Migrated edge datastore from`. Then start the older version.
+      - case: to keep all data
+        repair: Reinstall the newer version.
+        run-on: the controller's host
+      - case: to keep all data
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+      - case: to downgrade a standalone controller
+        repair: >-
+          Restore the backup created by the upgrade, whose timestamp matches `Migrated edge datastore from`. Then
+          start the older version.
         command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HHMMSS} {.database|the database file}
         run-on: the controller's host
         warning: >-
           this overwrites the current database, so confirm that the previous step's backup exists. All changes since
           the upgrade will be lost, and revoked access will return.
-      - repair: >-
-          If you are downgrading a cluster, stop all members and rebuild it on the older version from the pre-upgrade
-          backup:
+      - case: to downgrade a cluster
+        repair: Stop all members and rebuild it on the older version from the pre-upgrade backup.
+        recipe: recipe-restore-alone
         warning: >-
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.
-      - recipe: recipe-restore-alone
-      - check: >-
-          Once the controller is running on the version you chose, list the copies that the failed startups created.
-      - repair: Delete the copies created by the failed startups.
+      - repair: Once the controller is running, delete the copies created by the failed startups.
         warning: do not delete any earlier copies. You need them to roll back.
         risky: true
+        for: any
     see-also: >-
       In 2.0 and later, `ziti ops db get-db-version <file>` prints a file's schema version. Run it on a copy, because it
       opens the file for writing.

@@ -59,8 +59,9 @@ diagnoses:
         for: any
         versions: '>=2.1'
       - repair: Repeat every change and enrollment that was made since the faulty restore.
-      - confirm: Confirm that an entity that you have just created is listed.
+      - confirm: Confirm that writes are stored by creating an identity and listing it.
         command: ziti edge list identities 'sort by createdAt desc'
+        expect: the new identity in the first row.
     confirm:
       - command: ziti edge list identities
         expect: an identity that was created after the restore is missing

@@ -18,6 +18,7 @@ signatures:
     steps:
       - check: Confirm that the device is using the right network, and list its CAs.
         command: ziti edge list cas
+        expect: a row for the CA that issued the device's certificate. Without one, the CA is not registered.
       - repair: If the network is correct, register the CA.
         command: ziti edge create ca {.name|a name for the CA} {.certfile|the certificate file} --autoca --auth
         warning: anyone holding a certificate from this CA can then create an identity.
@@ -46,12 +47,14 @@ signatures:
     steps:
       - check: Check that the address the device uses presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA as the issuer.
         run-on: the device
-      - repair: If it does, pass the certificate and key to the enroll command.
+      - case: it does
+        repair: Pass the certificate and key to the enroll command.
         command: '@tunneler enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the token file without .jwt}.json'
         run-on: the device
-      - repair: >-
-          If it presents a proxy's certificate, switch the proxy to TLS passthrough, which briefly drops connections.
+      - case: it presents a proxy's certificate
+        repair: Switch the proxy to TLS passthrough, which briefly drops connections.
         run-on: the proxy
     see-also: The client receives `CERT_FAILED_VALIDATION`.
 
@@ -73,12 +76,14 @@ signatures:
     steps:
       - check: Compare the CA's `externalIdClaim` with the certificate.
         command: ziti edge list cas -j; openssl x509 -in {.cert-file|the certificate file} -noout -text
-      - repair: >-
-          If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
-          later.
+        expect: a claim whose `location` and `matcher` select a field that the certificate has.
+      - case: the claim's `location` is empty
+        repair: Upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and later.
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
-      - repair: If the claim is correct, reissue the certificate with the required field.
-      - repair: If the claim is wrong, correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
+      - case: the claim is correct
+        repair: Reissue the certificate with the required field.
+      - case: the claim is wrong
+        repair: Correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
         warning: >-
           first set `--external-id` on every identity of this CA to its new claim value, or its device will be locked
@@ -107,6 +112,7 @@ signatures:
     steps:
       - check: Find the identity that uses the certificate.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'
+        expect: one row, with the identity's name.
       - repair: If the identity is this device's, use it. Otherwise, issue a separate certificate for each device.
     see-also: The client receives `CERT_IN_USE`.
 
@@ -147,11 +153,14 @@ signatures:
         for: could-not-read
       - check: Find the identity with the conflicting name or external ID.
         command: ziti edge list identities 'name="{duplicate,determinedName|the name}" or externalId="{externalId,duplicate|the external ID}"'
+        expect: one row.
         for: duplicate-value
-      - repair: If it is the same device or user, create a one-day enrollment token for that identity.
+      - case: it is the same device or user
+        repair: Create a one-day enrollment token for that identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
         for: duplicate-value
-      - repair: If it is unrelated, rename it and retry. A duplicate external ID needs a new certificate instead.
+      - case: it is unrelated
+        repair: Rename it and retry. A duplicate external ID needs a new certificate instead.
         command: ziti edge update identity {.old|the identity name} -n {.newname|a new name}
         warning: >-
           renaming breaks dials that address the identity by name. Do not delete it instead, which also deletes its
@@ -183,6 +192,7 @@ signatures:
       - investigate: Read the preceding log messages. If they give no reason, check the token's `exp`, `kid` and claims.
       - check: Compare those values with the signer. If the token has expired, log in to the provider again.
         command: ziti edge list ext-jwt-signers -j
+        expect: the same `issuer` and `audience` as in the token.
       - repair: If the signer is wrong, correct it using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
         warning: >-
@@ -219,6 +229,7 @@ signatures:
     steps:
       - check: Compare a token with the signer's `enrollNameClaimsSelector` and `claimsProperty`.
         command: ziti edge list ext-jwt-signers -j
+        expect: claims that the token has, with values.
       - repair: Select a different name claim. If the client sends `ziti-token-issuer-id`, remove that header instead.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-name-claims-selector {.claim}
         versions: '>=1.8'
@@ -256,13 +267,15 @@ signatures:
         check: look at `enrollToCertEnabled` and `enrollToTokenEnabled` in `ziti edge list ext-jwt-signers -j`.
     steps:
       - check: Confirm who the user is and whether they should have an identity.
-      - repair: If they should, create the identity manually.
+      - case: to admit only this user
+        repair: Create the identity manually.
         command: ziti edge create identity {.name|a name for the identity} --external-id {.externalId|the external ID} -a {.attributes}
         risky: true
-      - repair: If all of the provider's users may enroll, enable it on the signer.
+      - case: to let all of the provider's users enroll
+        repair: Enable enrollment on the signer.
         command: ziti edge update ext-jwt-signer {issuerId|the signer ID} --enroll-to-{mode|cert or token}
-        versions: '>=1.8'
         warning: anyone with an account at the provider can then create an identity. This also clears the signer's tags.
+        versions: '>=1.8'
         risky: true
     see-also: The client receives `INVALID_ENROLLMENT_NOT_ALLOWED`.
 
@@ -336,6 +349,7 @@ signatures:
     steps:
       - check: Find the existing identity.
         command: ziti edge list identities 'externalId="{externalid|the external ID}"'
+        expect: one row, with the identity's name.
       - repair: Log in with the existing identity instead of enrolling.
         run-on: the device
       - repair: If a second device needs its own certificate, create an enrollment token for the same identity.
@@ -417,9 +431,11 @@ signatures:
         for: signing-failed
       - check: Check that the server certificate's SANs include the host in `edge.api.address`.
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
+        expect: that host among the names.
         run-on: the controller's host
         for: not signing-failed
-      - repair: If `edge.api.address` is wrong, correct it and the matching `web` bind point's `address`, then restart.
+      - case: '`edge.api.address` is wrong'
+        repair: Correct it and the matching `web` bind point's `address`, then restart.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -427,7 +443,8 @@ signatures:
           restart cluster members one at a time.
         impact: stop
         for: not signing-failed
-      - repair: If the address is correct, reissue the client API's server certificate with that host added to its SANs.
+      - case: the address is correct
+        repair: Reissue the client API's server certificate with that host added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.
         for: not signing-failed
@@ -449,14 +466,13 @@ signatures:
         check: read the `error` field.
     steps:
       - repair: Resolve the problem reported in the `error` field.
-      - repair: "Confirm that you can access the router's host, then re-enroll the router:"
+        recipe: inner-error
+      - repair: Confirm that you can access the router's host, then re-enroll the router.
+        recipe: recipe-enrol-router
+        with: {router: '{routerId}'}
         warning: >-
           this invalidates the router's current certificate. The controller rejects its next connection until it
           enrolls with the new token.
-        risky: true
-        for: any
-      - recipe: recipe-enrol-router
-        with: {router: '{routerId}'}
         risky: true
         for: any
 

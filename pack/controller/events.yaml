@@ -305,6 +305,7 @@ signatures:
     steps:
       - check: Check the free space in the directory set in `events`.
         command: df -h {dir|the directory}; ls -lh {dir|the directory}
+        expect: free space. If there is none, the listing shows the largest event files.
         run-on: the controller's host
         for: not queue-full or not-formatted
       - repair: >-

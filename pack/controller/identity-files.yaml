@@ -219,17 +219,19 @@ diagnoses:
         run-on: '{node}'
         warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
         for: [signer, not permission-denied]
-      - repair: Correct the path, or restore the file from a backup.
+      - case: the file is elsewhere, or in a backup
+        repair: Correct its path under `identity` in the configuration, or restore {lost.path|the file}.
         run-on: '{node}'
+        for: not permission-denied or signer
+      - case: a server or client certificate is lost
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         for: not permission-denied or signer
       - repair: Give the service user read access to the file and its directories.
         run-on: '{node}'
         warning: do not make a private key world-readable.
         for: permission-denied
-      - repair: If a server or client certificate is lost, reissue it.
-        command: zlog rules show recipe-controller-certificate
-        warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
-        for: not permission-denied or signer
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -258,6 +260,7 @@ diagnoses:
     remedy:
       - check: Check that OpenSSL can read the key without a password.
         command: 'sudo openssl pkey -noout -passin pass: -in "${KEY:?the key file of the section in the error}"'
+        expect: an error if the key is encrypted, truncated or not a key.
         run-on: '{node}'
       - repair: Point the configuration at an unencrypted PEM copy of the key, or restore the file from a backup.
         run-on: '{node}'
@@ -292,16 +295,22 @@ diagnoses:
       - check: Find the controller, router or client at the remote address in the message.
         if: {known: dialed}
       - check: Compare the public key hashes to find the key that matches the certificate.
-        command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
+        command: |-
+          sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256;
+          sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
+        expect: equal hashes for a matching pair. Try each key that you have.
         run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
-      - repair: Configure the matching key and certificate.
+      - case: a key matches
+        repair: Put that key and its certificate in the configuration.
         run-on: '{refusal.address.name,refusal.address,node|the host with the wrong key}'
         warning: back up both files first. A lost private key cannot be recovered.
-      - repair: If no matching pair exists, reissue the certificate with this procedure.
+      - case: otherwise
+        repair: Reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         if: {unknown: dialed}
-      - repair: If no matching pair exists, re-enroll a router or client. For a controller, reissue the certificate.
+      - case: otherwise
+        repair: Re-enroll a router or client. For a controller, reissue the certificate.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         if: {known: dialed}

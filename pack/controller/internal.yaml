@@ -319,6 +319,7 @@ signatures:
         run-on: the controller's host
       - check: In a cluster, log in to this member and to another, and compare their data.
         command: ziti edge list identities 'true limit none'
+        expect: the same identities on both.
       - repair: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
@@ -339,10 +340,12 @@ signatures:
     meaning: The backup {path|in the message} may be incomplete.
     steps:
       - repair: Resolve the problem in the `error` field, such as a full disk.
-        run-on: the controller's host
+        recipe: inner-error
       - repair: Back up the database again.
         command: '@controller snapshot-db'
-        run-on: the controller's host, as root
+        expect: the backup's path.
+        run-on: the controller's host
+        for: any
     samples:
       match:
         - '{"error":"close /backup/ctrl.db: disk quota exceeded","level":"error","msg":"failed to close backup database file /backup/ctrl.db","time":"2026-11-22T19:35:05.123Z"}'

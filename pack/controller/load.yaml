@@ -78,14 +78,20 @@ signatures:
     steps:
       - check: Check the host's load and disk.
         command: uptime; vmstat 1 5; df -h
+        expect: a load below the CPU count, `wa` near 0, and free space.
         run-on: the controller's host
-      - check: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
+      - case: only writes (POST
+        check: PUT, PATCH or DELETE) fail, check that the cluster has a leader.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the missing voters.
         run-on: the controller's host
-      - check: If only authentication fails, test the identity provider's JWKS endpoint.
+      - case: only authentication fails
+        check: Test the identity provider's JWKS endpoint.
         command: '@curl -v {.jwksendpoint|the JWKS endpoint}'
+        expect: a prompt response with a `keys` list.
         run-on: the controller's host
-      - check: Capture a stack dump for a bug report.
+      - case: otherwise
+        check: Capture a stack dump for a bug report.
         command: '@agent stack --app-type controller > /var/tmp/stack.txt'
         run-on: the controller's host
       - prevent: Stop scripts that request very large lists, or add CPUs to the host.
@@ -230,20 +236,23 @@ diagnoses:
     remedy:
       - investigate: Check the disk latency, and reduce the clients' write rate.
         command: iostat -x 5 3
+        expect: a `w_await` of a few milliseconds on the data disk. Much more means that the disk limits writes.
         run-on: the leader
-      - repair: >-
-          If the load is legitimate, raise `commandRateLimiter.maxQueued` and, in a cluster,
-          `commandHandler.maxQueueSize`. A cluster on 1.6 from 1.6.15 uses `cluster.rateLimiter.maxSize` instead of the
-          first.
+      - case: the load is legitimate
+        repair: >-
+          Raise `commandRateLimiter.maxQueued` and, in a cluster, `commandHandler.maxQueueSize`. A cluster on 1.6 from
+          1.6.15 uses `cluster.rateLimiter.maxSize` instead of the first.
+        run-on: each controller's host
         versions: <2.0
-        run-on: each controller's host
-      - repair: >-
-          If the load is legitimate, raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
+      - case: the load is legitimate
+        repair: >-
+          Raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`, or
           `command.rateLimiter.maxQueued` on a standalone controller.
-        versions: '>=2.0'
         run-on: each controller's host
-      - recipe: recipe-restart-each
+        versions: '>=2.0'
+      - case: the load is legitimate
         repair: Restart the controllers one at a time to apply the change.
+        recipe: recipe-restart-each
     confirm:
       - command: '@cluster list'
         expect: a stable leader, which confirms that load is filling the queue

@@ -36,6 +36,7 @@ signatures:
     steps:
       - check: Check each CA file for a private key. An extra certificate can stay.
         command: grep -c "PRIVATE KEY" {.file}
+        expect: 0 for a file without a key.
         run-on: the controller's host
         warning: >-
           if the rejected block is the signing certificate, replace it with a CA certificate. Nothing signed by a non-CA
@@ -47,11 +48,12 @@ signatures:
           if the configuration refers to that key, move it to a separate file. The controller will not start without
           it.
         for: not certificate
-      - repair: If it was a server or client key, issue a new key and certificate from the same CA.
+      - case: it was a server or client key
+        repair: Issue a new key and certificate from the same CA.
         warning: keep the SANs and the SPIFFE ID, or peers and clients will reject the controller.
         for: not certificate
-      - repair: >-
-          If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
+      - case: it was a CA or signing key
+        repair: Plan a CA rotation, because anyone with the key can create valid identities.
         warning: >-
           rotation requires new certificates for all routers and clients. Keep trusting the old CA until they have all
           migrated, or they will be locked out.
@@ -94,6 +96,7 @@ signatures:
     steps:
       - check: Check whether the disk is full or read-only.
         command: df -h {.database,database|the database file}; findmnt -T {.database,database|the database file}
+        expect: free space, and `rw` among the options.
         run-on: the controller's host
       - repair: Make the database writable, then restart the controller.
         command: '@restart ziti-controller'
@@ -203,6 +206,7 @@ signatures:
         for: too-many-open
       - check: Check the certificate's expiration date.
         command: openssl x509 -noout -enddate -in {.cert|the certificate}
+        expect: the date by which the new certificate must be in use.
         run-on: the affected host
         for: not too-many-open
       - repair: >-
@@ -356,25 +360,27 @@ signatures:
       - cause: The configuration file is missing or invalid, as the `error` field shows.
         if: {text: [could not read configuration file]}
     steps:
-      - repair: If the controller is standalone, stop the service.
+      - case: the controller is standalone
+        repair: Stop the service.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: >-
           do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
           instead.
         impact: stop
-      - repair: If it is standalone, correct any configuration error and run the init command without prompts.
+      - case: the controller is standalone
+        repair: Correct any configuration error and run the init command without prompts.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.user|the username} {.password}
         run-on: the controller's host
         warning: keep the final `chown`. Without it, root owns the database and the service cannot start.
-      - repair: Start the controller.
+      - case: the controller is standalone
+        repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - repair: >-
-          If this is the first member of a new cluster, initialize it while it is running instead. The administrator
-          replicates to the other members.
+      - case: this is the first member of a new cluster
+        repair: Initialize it while it is running. The administrator replicates to the other members.
         command: '@cluster init {.user|the username} {.password} {.name}'
-        run-on: the controller's host, as root
+        run-on: the controller's host
         warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
@@ -417,6 +423,7 @@ signatures:
         for: not root-ca-unreadable
       - check: Check whether an earlier quickstart is using the ports.
         command: '@show-ports'
+        expect: a `ziti` process on those ports if one is still running.
         run-on: this host
         for: not root-ca-unreadable
       - repair: Retry with different ports and a new `--home` directory, which starts an empty network and keeps it.
@@ -460,6 +467,7 @@ signatures:
     steps:
       - check: Find the remaining quickstart processes by their ports, and stop them before the next run.
         command: '@show-ports'
+        expect: a `ziti` process on those ports if one is still running.
         run-on: this host
         warning: another controller or router may use the same ports. Stop only the processes of this quickstart.
     samples:
@@ -497,7 +505,7 @@ signatures:
         for: downstream-handler-error
       - repair: Set the log level to `info`.
         command: '@agent set-log-level info --pid {.pid|the process ID}'
-        run-on: the affected host, as root
+        run-on: the affected host
       - prevent: >-
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
           instead of dropping `info` messages, which slows the process.

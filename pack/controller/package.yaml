@@ -47,13 +47,16 @@ signatures:
     steps:
       - check: Check whether this host previously ran a controller.
         command: ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/; findmnt -T /var/lib/ziti-controller
+        expect: no `config.yml`, `pki` or database on a new installation.
         run-on: the controller's host, as root
-      - repair: If it did, mount the original directory or restore it from backup.
+      - case: it did
+        repair: Mount the original directory or restore it from backup.
         run-on: the controller's host
         warning: >-
           do not run the bootstrap script on an existing controller's host. It creates a new network with certificates
           that no router or client trusts.
-      - repair: If this is a new installation, run the bootstrap script to generate the PKI and configuration.
+      - case: this is a new installation
+        repair: Run the bootstrap script to generate the PKI and configuration.
         command: sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
     see-also: >-
@@ -86,10 +89,10 @@ signatures:
     steps:
       - check: Check whether the configuration is clustered or standalone.
         command: "@read-config ziti-controller | grep -nE '^(db|cluster|raft):'"
+        expect: '`cluster:` or `raft:` if it is clustered, and only `db:` if it is standalone.'
         run-on: the controller's host
-      - repair: >-
-          If the controller is standalone and its database file exists, give the file the same owner as its directory
-          and restart.
+      - case: the controller is standalone and its database file exists
+        repair: Give the file the same owner as its directory and restart.
         command: 'sudo chown --reference={.dir,directory|the directory} {.file,database|the database file} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -97,20 +100,24 @@ signatures:
           latest backup.
         impact: stop
         for: not no-db
-      - repair: >-
-          If the controller is clustered, disable the check with an empty `ExecStartPre=` under `[Service]`.
+      - case: the controller is clustered
+        repair: Disable the check.
         command: sudo systemctl edit ziti-controller
+        write: |
+          [Service]
+          ExecStartPre=
         run-on: the controller's host
         warning: >-
           do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
           from that file.
+      - case: the controller is clustered
+        repair: >-
+          Note when the certificates expire, because they are no longer renewed automatically. Renew them with
+          `--spiffe-id controller/<node-id>`.
+        command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
+        run-on: the controller's host
       - repair: Start the controller.
         command: '@start ziti-controller'
-        run-on: the controller's host
-      - repair: >-
-          If you disable the check, certificates are no longer renewed automatically. Track their expiration and renew
-          them with `--spiffe-id controller/<node-id>`.
-        command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
         run-on: the controller's host
 
   - id: package-service-user-missing
@@ -130,17 +137,15 @@ signatures:
       - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
         check: run `getent passwd ziti-controller ziti-router`.
     steps:
-      - check: Confirm that the data is in one of these two directories.
-        command: sudo ls -la /var/lib/{package-unit|ziti-controller or ziti-router}/ /var/lib/private/{package-unit|ziti-controller or ziti-router}/
-        run-on: the affected host
       - repair: Stop the service.
         command: '@stop {package-unit|ziti-controller or ziti-router}'
         run-on: the affected host
         warning: if it is still running, its clients lose service until you start it again.
         impact: stop
         member: '{.another}'
-      - repair: Back up both directories, which hold private keys. Ignore a tar error about one of them being missing.
+      - repair: Back up the two directories that may hold its data and private keys.
         command: sudo sh -c 'umask 077; tar -C /var/lib -czf "$1/$2.tgz" "$2" "private/$2"' sh {.safe-dir|a directory on another disk} {package-unit|ziti-controller or ziti-router}
+        expect: a tar error about at most one of them. If both are missing, find the data before you continue.
         run-on: the affected host
       - repair: >-
           Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. With dnf, use
@@ -153,6 +158,7 @@ signatures:
         run-on: the affected host
       - confirm: Confirm that the service is running.
         command: '@status {package-unit|ziti-controller or ziti-router}'
+        expect: active (running).
         run-on: the affected host
     see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
@@ -185,6 +191,7 @@ signatures:
         run-on: the affected host
       - confirm: Confirm that the service is running.
         command: '@status {package-unit|ziti-controller or ziti-router}'
+        expect: it is running.
         run-on: the affected host
     samples:
       match:
@@ -268,19 +275,19 @@ signatures:
         command: '@status ziti-controller; @log-last ziti-controller 50'
         run-on: the controller's host
         for: not no-systemd
-      - repair: >-
-          If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
-          is already done.
+      - case: this is the first member of a new cluster
+        repair: Initialize it. An `already initialized` error means that this is already done.
         command: '@cluster init {.user|the username} {.password} {.name}'
-        run-on: the affected host, as root or the service user
+        run-on: the affected host or the service user
         warning: >-
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
         versions: '>=1.4'
         for: any
-      - repair: If this controller should join an existing cluster, add it using a current member's address.
+      - case: this controller should join an existing cluster
+        repair: Add it using a current member's address.
         command: '@cluster add tls:{.host}:{.port}'
-        run-on: the new controller, as root
+        run-on: the new controller
         for: any
     see-also: >-
       The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips

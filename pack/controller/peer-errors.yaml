@@ -33,6 +33,7 @@ signatures:
     steps:
       - check: Check that the service exists and that the identity can bind it.
         command: ziti edge policy-advisor identities {.identity} {.service}
+        expect: 'OKAY and "Bind: Y".'
         run-on: the network that carries the service
         for: not no-mutual-tls or setting-missing
       - repair: Correct the bind point's `identity:` settings and restart the controller.
@@ -85,7 +86,8 @@ signatures:
         run-on: each controller in turn
       - check: Back up the other controller's database and review it for anything you need.
         command: '@controller snapshot-db'
-        run-on: the controller whose data can be discarded, as root
+        expect: the backup's path. Do not continue without it.
+        run-on: the controller whose data can be discarded
         warning: anything that exists only on this controller will be lost when you reset it.
       - repair: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
         command: zlog rules show recipe-fresh-data
@@ -142,27 +144,27 @@ signatures:
           Find out which program and version listens at the peer's address. It responded, but without the version
           that a controller sends.
         command: '@show-ports'
+        expect: a `ziti` process on the peer's port.
         run-on: the other host
         for: no-version
       - repair: If it is not the controller, free the port or correct the address. Otherwise, upgrade the controller.
         for: no-version
       - check: Find the disconnected members.
         command: '@cluster list'
-        run-on: this member, as root
-      - repair: Start the peer, or restore network connectivity to it.
+        expect: a leader, and the peer as not connected. If it is connected, it has recovered.
+        run-on: this member
+      - case: the peer can be brought back
+        repair: Start the peer, or restore network connectivity to it.
         command: '@start ziti-controller'
         run-on: the other host
         for: [connect-fails, not answered]
-      - check: If the peer does not return, find out whether it is permanently lost, and check that there is a leader.
-        command: '@cluster list'
-        run-on: any member, as root
-        for: not answered
-      - repair: If the peer is permanently lost and the cluster has a leader, remove it.
+      - case: the peer is permanently lost and the cluster has a leader
+        repair: Remove it.
         command: '@cluster remove {.node-id|the node ID}'
-        run-on: any member, as root
-        for: not answered
+        run-on: any member
         warning: >-
           copy the ID from the member list, because a wrong ID removes a healthy member.
+        for: not answered
         risky: true
 
   - id: advertise-address-updating
@@ -202,7 +204,8 @@ signatures:
     steps:
       - check: Check that the cluster has a leader, and which address it lists for this controller.
         command: '@cluster list'
-        run-on: any member, as root
+        expect: one leader, and the address from `ctrl.options.advertiseAddress`.
+        run-on: any member
       - repair: If the old address remains, get the procedure that moves the member.
         command: zlog rules show recipe-move-member
     samples:
@@ -229,6 +232,7 @@ signatures:
     steps:
       - check: Check the disk and free up space if it is full. No other action is needed.
         command: df -h {.datadir|the cluster.dataDir path}
+        expect: free space on the database's file system.
         run-on: this controller's host
     references: ["https://github.com/openziti/ziti/issues/3501"]
 
@@ -255,10 +259,11 @@ signatures:
     steps:
       - check: Check the disk and free up space if it is full.
         command: df -h {.datadir|the cluster.dataDir path}
+        expect: free space on the database's file system.
         run-on: this controller's host
       - repair: Force the member list to be rewritten by removing a nonexistent ID.
         command: '@cluster remove none'
-        run-on: any member, as root
+        run-on: any member
         warning: do not use an ID from `ziti agent cluster list`. That member would be removed.
     references: ["https://github.com/openziti/ziti/issues/2683"]
     samples:
@@ -293,11 +298,12 @@ signatures:
     steps:
       - check: Test the peer's control port, then start the peer or open the port as needed.
         command: '@test-port {.host} {.port}'
+        expect: a connection. A refusal means that nothing is listening, and a timeout points to a firewall or route.
         run-on: this controller's host
         for: connect-fails
       - repair: If the peer is permanently lost and the cluster has a leader, remove it.
         command: '@cluster remove {.node-id|the node ID}'
-        run-on: any member, as root
+        run-on: any member
         warning: >-
           copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member.
         risky: true
@@ -366,6 +372,7 @@ signatures:
     steps:
       - check: Compare the controllers' versions.
         command: ziti version
+        expect: the same version on every controller.
         run-on: each controller's host
       - repair: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
@@ -394,12 +401,14 @@ signatures:
         command: sudo ls -lR {.datadir|the cluster.dataDir path}
         run-on: the controller's host
         warning: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
-      - repair: If the controller is new and a cluster exists, add it by its address.
+      - case: the controller is new and a cluster exists
+        repair: Add it by its address.
         command: '@cluster add tls:{.host}:{.port}'
-        run-on: a member of the cluster, as root
-      - repair: If this is the first controller of a new network, initialize the cluster.
+        run-on: a member of the cluster
+      - case: this is the first controller of a new network
+        repair: Initialize the cluster.
         command: '@cluster init {.user|the username} {.password} {.name}'
-        run-on: the controller's host, as root
+        run-on: the controller's host
         warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.

@@ -63,11 +63,19 @@ signatures:
       - check: >-
           Check the dates, SANs and issuer of this node's server certificate, or of `identity.cert` if it was dialing.
         command: sudo openssl x509 -noout -issuer -dates -ext subjectAltName -in "${CERT:?the path of that certificate}"
-      - repair: >-
-          If it has expired or lacks the advertised name, reissue it with the same CA and restart the process. For a
-          controller, see `zlog rules show recipe-controller-certificate`.
+        expect: current dates, and the advertised name among the SANs.
+      - case: a controller's certificate has expired
+        repair: Renew it.
+        command: zlog rules show recipe-renew-certificates
+        warning: this restarts the controller. In a cluster, confirm first that the other voters have quorum.
+        if: {program: controller}
+      - case: it lacks the name, or cannot be renewed automatically
+        repair: >-
+          Reissue it with the same CA and restart the process. For a controller, see `zlog rules show
+          recipe-controller-certificate`.
         warning: keep all existing SANs and any SPIFFE ID. Restarting drops its connections.
-      - repair: Otherwise, read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
+      - case: otherwise
+        repair: Read the reason in the log of {host|the rejecting host}, and correct that host's CA bundle.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -101,18 +109,19 @@ signatures:
     steps:
       - check: List the peer's certificates and their issuers.
         command: openssl crl2pkcs7 -nocrl -certfile {.cert-file|the identity.cert path} | openssl pkcs7 -print_certs -noout
+        expect: a chain whose last issuer is the cluster's root CA.
         run-on: the other controller's host
-      - repair: >-
-          If the intermediate is missing, point `identity.cert` and `server_cert` to full-chain files and restart the
-          peer.
+      - case: the intermediate is missing
+        repair: Point `identity.cert` and `server_cert` to full-chain files and restart the peer.
         command: '@restart ziti-controller'
         run-on: the other controller's host
         warning: its routers and clients must fail over or wait during the restart.
         impact: stop
         member: '{.another}'
-      - repair: >-
-          If the CAs differ, find the controller that does not use the cluster's CA. Reissue its certificates and
-          signer under the cluster's root.
+      - case: the CAs differ
+        repair: >-
+          Find the controller that does not use the cluster's CA. Reissue its certificates and signer under the
+          cluster's root.
         command: zlog rules show recipe-change-ca
         warning: do not replace the cluster's CA. Routers and clients trust no other.
     see-also: >-
@@ -308,28 +317,33 @@ diagnoses:
     remedy:
       - check: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
         command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
+        expect: a chain whose last issuer is the root in the other controllers' `identity.ca`.
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
-      - repair: >-
-          If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
-          restart.
+      - case: the intermediate is missing
+        repair: Point `identity.cert` and `identity.server_cert` to full-chain files and restart.
+        command: '@restart ziti-controller'
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
         warning: restart one controller at a time.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - repair: If another CA issued it, reissue the controller's certificates and signer under the cluster's root CA.
+      - case: you are deliberately rotating the root CA
+        repair: Add the new root to `identity.ca`, then restart the controllers one at a time.
+        run-on: each controller's host
+        warning: keep the old root. Routers and clients reject certificates from the new root until they trust it too.
+        impact: stop
+        member: '{.another}'
+      - case: another CA issued it
+        repair: Reissue the controller's certificates and signer under the cluster's root CA.
         command: zlog rules show recipe-change-ca
         warning: >-
           whatever enrolled under the old root must re-enroll. If the controller bootstrapped its own cluster, do not
           add it without a reset.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
-      - repair: >-
-          If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
-          then restart them one at a time to load it.
-        run-on: each controller's host
-        warning: keep the old root. Routers and clients reject certificates from the new root until they trust it too.
-        impact: stop
-        member: '{.another}'
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and true in every row of the CONNECTED column.
+        run-on: the leader
     confirm:
       - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
         expect: unable to get local issuer certificate
@@ -386,19 +400,24 @@ diagnoses:
       {refusal.names|other names, if any}.
     cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
     remedy:
-      - repair: >-
-          If {refusal.host|the address} is wrong, put one of the SANs in `ctrl.options.advertiseAddress` or `web`, and
-          restart.
+      - case: '{refusal.host|the address} is wrong'
+        repair: Replace it with one of the SANs in `ctrl.options.advertiseAddress` or under `web`, and restart.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
         warning: a member whose address changes is unreachable until it is re-added to the cluster.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
-      - repair: If the address is correct, reissue the certificate with {refusal.host|that address} added to its SANs.
+      - case: the address is correct
+        repair: Reissue the certificate with {refusal.host|that address} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
+      - confirm: Confirm that the certificate covers the advertised host.
+        command: |-
+          openssl s_client -alpn ziti-ctrl -connect {.address|the advertised HOST:PORT} </dev/null |
+            openssl x509 -noout -ext subjectAltName
+        expect: that host among the names. For an address under `web`, omit `-alpn ziti-ctrl`.
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: SANs that do not include the advertised host

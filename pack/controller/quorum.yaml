@@ -98,20 +98,19 @@ signatures:
     steps:
       - check: Find the missing voters.
         command: '@cluster list'
-        run-on: several members, as root
-      - repair: >-
+        expect: voters that are not connected. A leader needs a majority.
+        run-on: several members
+      - case: they can be brought back
+        repair: >-
           Start the missing controllers or restore the network between them. The cluster then recovers automatically.
         command: '@start ziti-controller'
         run-on: each missing member
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
-      - check: Check whether enough voters have returned to elect a leader.
-        command: '@cluster list'
-        run-on: any running member, as root
-      - repair: "If the missing voters are permanently lost, recover the cluster:"
-        risky: true
-      - recipe: recipe-recover-without-quorum
+      - case: the missing voters are permanently lost
+        repair: Recover the cluster.
+        recipe: recipe-recover-without-quorum
         risky: true
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
@@ -172,12 +171,12 @@ signatures:
     steps:
       - check: Find the missing voters.
         command: '@cluster list'
-        run-on: each controller, as root
-      - repair: Start the missing voters or, if they are running, restore the network between the members.
-      - check: Check whether enough voters have returned to elect a leader.
-        command: '@cluster list'
-        run-on: any running member, as root
-      - repair: If the missing voters are permanently lost, recover the cluster.
+        expect: voters that are not connected. A leader needs a majority.
+        run-on: each controller
+      - case: they can be brought back
+        repair: Start the missing voters or, if they are running, restore the network between the members.
+      - case: the missing voters are permanently lost
+        repair: Recover the cluster.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached the surviving members will be lost.
         risky: true
@@ -230,6 +229,7 @@ diagnoses:
           If the controller on {loss.unreachable} is running, test its control port, which a firewall or route may
           block.
         command: '@test-port {loss.address.host|the hostname} {loss.address.port|the port}'
+        expect: a connection. If it times out, repair the firewall rule or route.
         run-on: '{node}'
         if: {known: loss.unreachable, unknown: loss.start}
         for: not not-parsed
@@ -242,10 +242,12 @@ diagnoses:
           Check for a slow disk, swapping or CPU steal, in the columns `wa`, `si` and `st`. Raft must store each vote
           before the election times out.
         command: vmstat 1 5
+        expect: values near 0. Otherwise, give the host faster storage, more memory or dedicated CPU.
         run-on: '{loss.candidates}'
         if: {known: loss.candidates}
       - check: Check for a stalled disk or memory pressure, which keeps the controller from voting.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
+        expect: a line that names the stalled resource. No output suggests that the process or its VM was paused.
         run-on: '{loss.hung}'
         if: {known: loss.hung}
         for: not not-parsed
@@ -254,27 +256,24 @@ diagnoses:
           it once there is a leader.
         if: {known: loss.spare}
         for: not not-parsed
-      - check: Check whether enough voters have returned to elect a leader.
-        command: '@cluster list'
-        run-on: '{node}, as root'
-        if: {unknown: [loss.merely-stopped, loss.one-sided, loss.candidates]}
-        for: not not-parsed
       - repair: >-
-          If too few voters can be brought back, recover from the member with the newest data. The procedure starts with
-          a backup.
+          Only if too few voters can ever be brought back, recover from the member with the newest data. The procedure
+          starts with a backup.
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
         if: {unknown: [loss.merely-stopped, loss.one-sided, loss.candidates]}
-        for: not not-parsed
+        for: [not not-parsed, any]
         risky: true
       - repair: To get a leader, rebuild the cluster from {node}.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached {node} will be lost. Never restart the other members with their old data.
         for: not-parsed
         risky: true
+      - recipe: inner-error
       - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: the reason, just before the controller's log ends or its connections fail.
         run-on: '{loss.members}'
         if: {known: loss.members}
         for: resolved
@@ -367,6 +366,7 @@ diagnoses:
           If the controller on {away.unreachable} is running, test its control port, which a firewall or route may
           block.
         command: '@test-port {away.address.host|the hostname} {away.address.port|the port}'
+        expect: a connection. If it times out, repair the firewall rule or route.
         run-on: '{away.witness}'
         if: {known: away.unreachable}
         for: not no-version
@@ -374,13 +374,15 @@ diagnoses:
           Find out which program and version listens at the member's address. It responded, but without the version
           that a controller sends.
         command: '@show-ports'
+        expect: a `ziti` process on the member's port.
         run-on: '{away.member}'
         for: no-version
       - repair: If it is not the controller, free the port or correct the address. Otherwise, upgrade the controller.
         for: no-version
+      - recipe: inner-error
       - repair: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.
         command: '@cluster remove {away.id|the listed ID}'
-        run-on: the leader, as root
+        run-on: the leader
         warning: if it starts again, it keeps requesting votes until it is stopped or added back.
         impact: remove
         member: '{away.member}'
@@ -388,6 +390,7 @@ diagnoses:
         risky: true
       - investigate: Check the system journal for a shutdown, a reboot, an OOM kill or a network outage.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: the reason, just before the controller's log ends or its connections fail.
         run-on: '{away.member}'
         for: [not restart-required, resolved]
     confirm:
@@ -439,9 +442,10 @@ diagnoses:
     remedy:
       - check: Check that all members are connected and that there is a leader.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: '{node}'
-      - investigate: Review the controller logs for that period.
-        command: '@log ziti-controller'
+      - investigate: Diagnose the controller's log for that period.
+        command: '@log ziti-controller | zlog'
         run-on: each controller's host
     confirm:
       - command: '@cluster list'
@@ -474,17 +478,21 @@ diagnoses:
     remedy:
       - check: Test the connection to {link.peer,peer|the peer}.
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
+        expect: a timeout or "No route to host" while the partition lasts. If it connects, the network has recovered.
         run-on: '{link.member,node}'
-      - repair: >-
-          If the test fails, restore the path between the controllers: check firewalls and security groups for the
-          control port, then routes and MTU. They catch up automatically.
-        warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
-      - check: If the path is open but the test fails, check that the controller is running and listening there.
-        command: '@status ziti-controller; @show-ports'
+      - case: the connection is refused
+        repair: Start the controller.
+        command: '@start ziti-controller'
         run-on: "{link.peer,peer|the other controller's host}"
-      - investigate: >-
-          Find out which firewall rule, route or link between the controllers' hosts changed or failed at that time.
-          The cluster needs no repair.
+      - case: the test fails in another way
+        repair: >-
+          Restore the path between the controllers: check firewalls and security groups for the control port, then
+          routes and MTU. They catch up automatically.
+        warning: do not remove, reset or initialize any controller. An isolated one may have the newest data.
+      - investigate: Look for a firewall, route or link change. The cluster needs no repair.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: a change when the partition began. Otherwise, check the other hosts and the network between them.
+        run-on: '{link.member,node}'
         for: resolved
     confirm:
       - command: '@cluster list'
@@ -550,16 +558,19 @@ diagnoses:
     remedy:
       - check: Test the connection to {link.peer}.
         command: '@test-port {link.address.host|the hostname} {link.address.port|the port}'
+        expect: a timeout if this direction is blocked.
         run-on: '{link.member}'
-      - check: Test the reverse direction. If both succeed, the network has recovered.
+      - check: Test the reverse direction.
         command: '@test-port {link.member-address.host|the hostname of the first controller} {link.member-address.port|the port}'
+        expect: a timeout if that one is blocked. If both connect, the network has recovered.
         run-on: '{link.peer}'
       - repair: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
         warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
-      - investigate: >-
-          Find out which firewall rule, route or link between {link.member} and {link.peer} changed or failed at that
-          time.
+      - investigate: Look for a firewall, route or link change. The cluster needs no repair.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: a change when the partition began. Otherwise, check the network between the hosts.
+        run-on: '{link.member} and {link.peer}'
         for: resolved
     confirm:
       - command: '@cluster list'

@@ -49,7 +49,7 @@ signatures:
     steps:
       - check: Check whether this controller is still a member.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
       - repair: If this controller was removed, stop it. No action is needed if a leader returns.
         risky: true
       - repair: To reuse this controller after its removal, reset it and add it back.
@@ -111,7 +111,7 @@ signatures:
     steps:
       - check: List the members. A connected member with VOTER false needs no action.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
       - repair: If this controller was removed, stop it.
         risky: true
       - repair: To reuse this controller after its removal, reset it and add it back.
@@ -315,7 +315,7 @@ signatures:
     steps:
       - check: Check whether the requester is a member.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
       - repair: Stop the requester only if it is not listed.
         risky: true
       - repair: To reuse a requester that is not listed, reset it and add it.

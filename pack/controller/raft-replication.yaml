@@ -150,7 +150,8 @@ signatures:
       - check: Check the disk. Do not try to repair the file.
       - check: Check that the other members have a leader.
         command: '@cluster list'
-        run-on: another member, as root
+        expect: a leader other than this controller. Do not continue without one.
+        run-on: another member
       - repair: If the other members have a leader, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
@@ -186,6 +187,7 @@ signatures:
     steps:
       - check: If the peer was just added, check whether it had led a cluster of its own before that.
         command: '@log ziti-controller | grep ''entering leader state'''
+        expect: no line from before it was added, unless it led its own cluster.
         run-on: the peer's host
       - repair: >-
           If the peer had bootstrapped its own cluster and its data is not needed, reset the peer and rejoin it. A
@@ -359,7 +361,7 @@ signatures:
     steps:
       - check: If the controller should join a cluster, do not initialize it, and check whether it is already listed.
         command: '@cluster list'
-        run-on: a member, as root
+        run-on: a member
       - repair: If it should join an existing cluster and holds unneeded data from an old installation, reset it.
         command: zlog rules show recipe-fresh-data
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.

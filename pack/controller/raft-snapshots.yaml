@@ -53,7 +53,7 @@ signatures:
     steps:
       - repair: Transfer leadership to another voter, which sends its own snapshot.
         command: '@cluster transfer-leadership'
-        run-on: the leader, as root
+        run-on: the leader
         warning: writes fail for a few seconds.
         for: crc-mismatch
       - investigate: Check the follower's log at the same timestamp, and search it for `failed to restore snapshot`.
@@ -62,6 +62,7 @@ signatures:
           do not restart a follower that logged `failed to restore snapshot`, or it will permanently miss changes.
       - check: Check whether the follower keeps failing to restore the snapshot.
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        expect: no output if no restore failed.
         run-on: the follower's host
       - repair: If the follower receives the whole snapshot but keeps failing to restore it, reset and rejoin it.
         command: zlog rules show recipe-rejoin-node

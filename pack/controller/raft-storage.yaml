@@ -29,6 +29,7 @@ signatures:
         for: not database-not-open
       - check: Check whether this member failed to restore a snapshot.
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        expect: no output if no restore failed.
         run-on: the controller's host
       - repair: If no restore failed and the message persists, restart the controller.
         warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
@@ -97,18 +98,20 @@ signatures:
       - repair: Free disk space or repair the volume.
       - check: Check whether this member failed to restore a snapshot.
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
+        expect: no output if no restore failed.
         run-on: the controller's host
       - repair: If no restore failed, restart the controller.
-        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
-      - check: If the errors continue on a healthy disk, check whether the log reports that `raft.db` is corrupt.
-        command: '@log-last ziti-controller 50'
+        command: '@restart ziti-controller'
         run-on: the controller's host
-      - repair: If `raft.db` is corrupt, reset this controller and rejoin it.
+        warning: do not restart it if it logged `failed to restore snapshot`, after which a restart loses changes.
+        impact: stop
+      - repair: If the log then reports that `raft.db` is corrupt, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
         last-resort: If `raft.db` is corrupt, continue with the full procedure that --verbose shows.
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -157,13 +160,15 @@ signatures:
         snapshot` messages and the last restore fails.
       - The file named in the error is on a full disk or has the wrong permissions.
     steps:
-      - repair: >-
-          If this controller is a follower, fix its disk space or permissions and let the leader resend the snapshot.
-        warning: do not restart it first, or it will permanently miss changes.
-      - repair: If it is the leader, transfer leadership or wait for its next snapshot. Its database is unaffected.
       - check: >-
           Check whether the controller has restarted since the failure, and whether it has logged `restored snapshot`.
-      - repair: If the controller is a follower that has restarted or does not catch up, reset it and rejoin it.
+      - case: this controller is the leader
+        repair: Transfer leadership or wait for its next snapshot. Its database is unaffected.
+      - case: it has not restarted
+        repair: Fix its disk space or permissions and let the leader resend the snapshot.
+        warning: do not restart it first, or it will permanently miss changes.
+      - case: it has restarted, or does not catch up
+        repair: Reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
@@ -192,13 +197,14 @@ signatures:
       - This controller's files were copied or restored manually.
     steps:
       - check: Check the disk and back up the database.
-      - repair: >-
-          If this controller is the leader, transfer leadership or wait for the next snapshot to replace the corrupt
-          one.
-      - check: Check that a different controller from the one with the corrupt snapshot is the leader.
+      - check: Find the leader.
         command: '@cluster list'
-        run-on: another member, as root
-      - repair: If this controller is a follower and keeps logging this, reset it and rejoin it.
+        expect: one leader. Do not continue without one.
+        run-on: another member
+      - case: this controller is the leader
+        repair: Transfer leadership or wait for the next snapshot to replace the corrupt one.
+      - case: this controller is a follower and keeps logging this
+        repair: Reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset

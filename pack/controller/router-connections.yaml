@@ -100,30 +100,33 @@ signatures:
       - cause: The controller's database was restored from a backup that predates the renewal.
         check: several routers have been rejected since the restore.
     steps:
-      - repair: Stop any duplicate that uses this router ID. If the original then connects, you are done.
-        command: '@stop ziti-router'
-        run-on: the second host
-        warning: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
       - check: >-
           Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
+        expect: a match in an old copy, or on another host if two routers share this ID.
         run-on: the router's host
-      - repair: If you find that certificate, back up the current certificate and key, and restore it with its own key.
+      - case: two routers use this ID
+        repair: Stop the duplicate.
+        command: '@stop ziti-router'
+        run-on: the second host
+        warning: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
+      - case: you find that certificate
+        repair: Back up the current certificate and key, and restore it with its own key.
         run-on: the router's host
-      - repair: Restart the router to load that certificate.
+      - case: you find that certificate
+        repair: Restart the router to load that certificate.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: the restart drops connections through the router.
-      - check: Check whether the router has connected.
-        command: ziti fabric list routers 'id="{routerId}"'
-      - repair: >-
-          If the router is still offline and the certificate is lost, re-enroll the router, which keeps its ID, policies
-          and terminators:
+      - case: the certificate is lost
+        repair: Re-enroll the router, which keeps its ID, policies and terminators.
+        recipe: recipe-enrol-router
+        with: {router: '{routerId}'}
         warning: this invalidates all of the router's earlier certificates.
         risky: true
-      - recipe: recipe-enrol-router
-        with: {router: '{routerId}'}
-        risky: true
+      - confirm: Confirm that the router has connected.
+        command: ziti fabric list routers 'id="{routerId}"'
+        expect: true in the ONLINE column.
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.

@@ -28,8 +28,10 @@ signatures:
         for: not-found
       - check: Check the terminator's current state.
         command: ziti fabric list terminators 'id="{.terminatorid|the terminator ID}"'
+        expect: no row if it was deleted.
       - check: Check that the cluster has a leader, which all writes require.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
 
   - id: service-config-type-missing
@@ -89,27 +91,20 @@ signatures:
       - cause: An administrator or a script deleted the router.
         check: run `ziti fabric stream events --entity-change` to see who makes future changes.
     steps:
-      - repair: If the deletion was intentional, stop the router process so that it stops retrying.
-      - repair: If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled.
-        command: ziti edge create edge-router {.name|a name for the router} -a {.attributes} -o {.file|a name for the token file}.jwt
-        warning: >-
-          the router gets a new ID and loses access granted by policies that reference it directly. Update those
-          policies and recreate its manually created terminators.
-      - repair: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
+      - case: the deletion was intentional
+        repair: Stop the router, so that it stops retrying. You are then done.
+        command: '@disable ziti-router'
         run-on: the router's host
-      - repair: Enroll the router with the new JWT.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - repair: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
+        warning: this drops its remaining connections.
+      - case: otherwise
+        repair: Recreate the router and enroll it.
+        recipe: recipe-recreate-router
       - prevent: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
+        for: resolved
+      - confirm: If you recreated the router, confirm that it is online.
+        command: ziti edge list edge-routers 'true limit none'
+        expect: true in its ONLINE column.
     see-also: The controller rejects each of the router's reconnect attempts.
 
   - id: router-disabled-in-use
@@ -152,9 +147,13 @@ signatures:
         check: run `ziti edge list identities 'id="<router-id>"'`.
     steps:
       - check: Find the tunneler-enabled router that has no identity with the same ID.
-        command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'type="Router" limit none'
+        command: |-
+          ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none';
+          ziti edge list identities 'type="Router" limit none'
+        expect: an ID that only the first list has.
       - check: Check for another identity with the router's name, and rename it if there is one.
         command: ziti edge list identities 'name="{.routername|the router name}"'
+        expect: no row.
       - repair: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.routername|the router name} --tunneler-enabled=false && ziti edge update edge-router {.routername|the router name} --tunneler-enabled=true
         warning: on a router that has its identity, this deletes the identity's attributes and policy references.
@@ -217,6 +216,7 @@ signatures:
     steps:
       - check: Check that the cluster has a leader and that all controllers run the same version.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
       - repair: If the versions differ, finish the upgrade. The cluster is read-only until then.
         for: not apply-timed-out
@@ -382,3 +382,25 @@ signatures:
       despite the error, so the router's next attempt can succeed.
     samples:
       match: ['{"error":"use of closed network connection","level":"error","msg":"error closing superseded control channel while rejecting connect","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+
+recipes:
+  - id: recipe-recreate-router
+    title: Recreate a deleted router
+    purpose: repair
+    summary: Create a new record for the router, and enroll the existing installation with it.
+    requires:
+      - Log in as an administrator with `ziti edge login`.
+    steps:
+      - do: Recreate the router. Add `-a` with its role attributes, and `-t` if it was a tunneler.
+        command: ziti edge create edge-router {name|the router name} -o router.jwt
+      - do: Copy router.jwt to the current directory, and back up, enroll and restart the router.
+        command: |-
+          @back-up-router &&
+          @enroll-router "$PWD/router.jwt" &&
+          @restore-owner ziti-router &&
+          @restart ziti-router
+        run-on: "{host|the router's host}"
+        warning: >-
+          this overwrites the router's certificates and drops its connections. Enroll only in the service's working
+          directory, or the token is wasted.
+      - do: Update the policies that named the router directly, and recreate its manual terminators. Its ID is new.

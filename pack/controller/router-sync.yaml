@@ -169,6 +169,7 @@ signatures:
     steps:
       - check: Check that the router is online. It resyncs API sessions when it reconnects.
         command: ziti edge list edge-routers 'id="{routerId}"'
+        expect: true in the ONLINE column.
         for: not all-routers
       - repair: If an online router rejects a client, re-authenticate that client.
         run-on: the device
@@ -231,23 +232,28 @@ signatures:
     steps:
       - check: Check whether the database's disk is full or read-only.
         command: df -h; ls -l {.dbfile|the database file}
+        expect: free space, and a file that the service user can write to.
         run-on: the controller's host
         for: not record-unreadable
-      - repair: If so, free space or restore write access, then start the controller.
+      - case: the disk is full or read-only
+        repair: Free space or restore write access, then start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
         warning: do not free space by deleting files in the controller's data directory; that would lose data.
         for: not record-unreadable
-      - repair: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
+      - case: a record is unreadable
+        repair: Keep the controller stopped. Other cluster members continue to run.
         command: '@stop ziti-controller'
         run-on: the controller's host
         warning: do not delete anything or copy data from another controller yet; you could lose data.
         impact: stop
-      - repair: >-
+      - case: a record is unreadable
+        repair: >-
           Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.
         command: sudo cp -aH {.dbfile|the database file} {.safe-dir|a directory on another disk}/
         run-on: the controller's host
-      - repair: If a record is unreadable, report the `error` to the OpenZiti maintainers before changing anything.
+      - case: a record is unreadable
+        repair: Report the `error` to the OpenZiti maintainers before changing anything.
         warning: restoring an older backup discards every change made since.
 
   - id: link-partner-not-verified
@@ -290,6 +296,7 @@ signatures:
         for: not unenrolled
       - check: Check whether the router was deleted or is awaiting enrollment.
         command: ziti fabric list routers 'id="{routerId}"'
+        expect: no row if it was deleted.
         for: unenrolled
       - repair: If it is listed, see `zlog rules show router-enroll-incomplete`. Otherwise, find out who runs it.
         for: unenrolled
@@ -336,6 +343,7 @@ signatures:
     steps:
       - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
         command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
+        expect: the same value, ignoring case and colons.
         run-on: the router's host
         for: not-found-by
       - repair: If they match, restart the router. Otherwise, see `zlog rules show router-fp-mismatch`.
@@ -345,6 +353,7 @@ signatures:
         for: not-found-by
       - check: Check when the current certificate expires.
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
+        expect: the date by which the new certificate must be in use.
         run-on: the router's host
       - repair: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: '@cluster list'
@@ -415,6 +424,7 @@ signatures:
         for: [just-began, not record-unreadable]
       - check: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
+        expect: true in the ONLINE column.
     see-also: Dials that have no other path fail with `can't route from A -> B`.
 
   - id: router-order-failed
@@ -434,10 +444,10 @@ signatures:
       - cause: The cluster has no leader or is read-only.
         confirmed-by: [no leader, readonly state]
     steps:
-      - check: Check that the cluster has a leader and that all controllers run the same version.
-        command: '@cluster list'
-        run-on: the controller's host
+      - repair: Fix the problem in the `error` field. In a cluster, writes need a leader and matching versions.
+        recipe: inner-error
       - repair: Once writes succeed again, rerun any quiesce, dequiesce or decommission command that failed.
+        for: any
 
   - id: client-activity-not-recorded
     title: Controller failed to record API session activity
@@ -507,4 +517,5 @@ signatures:
         for: not no-error-logged
       - check: Check that the router is connected. If it is and the message recurs, report it as an OpenZiti bug.
         command: ziti fabric list routers 'true limit none'
+        expect: true in the ONLINE column.
         for: no-error-logged

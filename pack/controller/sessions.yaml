@@ -44,6 +44,7 @@ signatures:
         run-on: the device
       - check: If the error recurs, check the database's disk.
         command: df -h; journalctl -k --since -1h
+        expect: free space, and no I/O errors.
         run-on: the controller's host
 
   - id: sessions-not-expired
@@ -69,6 +70,7 @@ signatures:
     steps:
       - check: Check disk space and file permissions. The cleanup is local and needs no leader.
         command: df -h
+        expect: free space on the database's file system.
         run-on: the controller's host
       - repair: Restore write access to the database. The next cleanup removes the expired sessions.
 
@@ -170,6 +172,7 @@ signatures:
         for: not-found
       - check: Check for free disk space, and free some if the database volume is full.
         command: df -h
+        expect: free space on the database's file system.
         run-on: the controller's host
       - prevent: If the message contains a Go runtime error, report it with the controller version.
 

@@ -46,19 +46,28 @@ signatures:
       - cause: A `cluster` section was added to a standalone controller without reissuing its certificate.
         check: the certificate predates the move to a cluster and has no `spiffe://` URI.
     steps:
-      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
+      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
+        expect: a future date, and a `spiffe://` URI that ends in `/controller/<id>`.
         run-on: the controller's host
       - recipe: recipe-keep-certificates
-      - check: If there is no such certificate, look up this controller's ID in the cluster.
+      - case: you find one
+        repair: Restore that certificate, and restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: its routers and clients must fail over until it is back.
+        impact: stop
+      - case: otherwise
+        check: Look up this controller's ID in the cluster.
         command: '@cluster list'
-        run-on: another member, as root
-      - repair: >-
-          Reissue the certificates with that ID, giving `--spiffe-id` the full URI if the CA has no trust domain:
+        expect: the ID beside this controller's address.
+        run-on: another member
+      - case: otherwise
+        repair: Reissue the certificates with that ID, giving `--spiffe-id` the full URI if the CA has no trust domain.
+        recipe: recipe-controller-certificate
         warning: >-
           use the original CA and node ID. Peers and clients trust no other CA, and the cluster rejects a different
           ID.
-      - recipe: recipe-controller-certificate
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -242,18 +251,26 @@ diagnoses:
       {node}'s certificate had no URI SAN of the form `spiffe://<trust domain>/controller/<id>` as its only SPIFFE ID,
       which a clustered controller needs. The controller has since started.
     remedy:
-      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
+      - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
         command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
+        expect: a future date, and a URI that ends in `/controller/{node.id|ID}`.
+        run-on: '{node|the rejected controller}'
+      - case: you find one
+        repair: Restore it, and restart the controller.
+        command: '@restart ziti-controller'
         run-on: '{node|the rejected controller}'
         warning: >-
           back up the current one first. The restored one must match the key, and `ZITI_AUTO_RENEW_CERTS=true`
           overwrites it.
-      - repair: >-
-          If there is none, reissue the certificate with `--spiffe-id controller/{node.id|ID}`, or with the full URI
-          if the CA has no trust domain:
-        warning: keep the same CA, SANs and controller ID, or peers will reject the new certificate.
-      - recipe: recipe-controller-certificate
+        impact: stop
+        member: '{node}'
+      - case: otherwise
+        repair: >-
+          Reissue the certificate with `--spiffe-id controller/{node.id|ID}`, or with the full URI if the CA has no
+          trust domain.
+        recipe: recipe-controller-certificate
         with: {node: '{node|the rejected controller}', id: '{node.id}'}
+        warning: keep the same CA, SANs and controller ID, or peers will reject the new certificate.
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: no `URI:spiffe://` entry
@@ -284,7 +301,10 @@ diagnoses:
       started.
     remedy:
       - repair: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
-        command: '@pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} --client-file reissued --spiffe-id controller/{bad.id|the controller ID}'
+        command: |-
+          @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" \
+            --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} \
+            --client-file reissued --spiffe-id controller/{bad.id|the controller ID}
         run-on: the host that holds the CA
         warning: >-
           an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue

@@ -34,6 +34,7 @@ signatures:
     steps:
       - check: Find the part of the path that is missing or unusable.
         command: sudo namei -l {dir|the cluster.dataDir path}
+        expect: each directory's owner and mode, down to the first that is missing.
         run-on: the controller's host
         for: no-directory
       - repair: >-
@@ -45,9 +46,11 @@ signatures:
         for: no-directory
       - check: Check file ownership and disk space.
         command: sudo ls -l {.datadir,directory|the cluster.dataDir path}; df -h {.datadir,directory|the cluster.dataDir path}
+        expect: the service user as the owner of every file, and free space.
         run-on: the controller's host
         for: not no-directory
-      - repair: Restore the service user's ownership or free disk space, then restart the controller.
+      - case: the owner is wrong or the disk is full
+        repair: Restore the service user's ownership or free disk space, then restart the controller.
         command: 'sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && @restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -55,7 +58,8 @@ signatures:
           its contents to free space; that loses data.
         impact: stop
         for: not no-directory
-      - repair: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
+      - case: '`raft.db` is corrupt'
+        repair: Stop the controller and back up the data directory unchanged.
         command: '@stop ziti-controller && sudo cp -aH {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
         run-on: the controller's host
         warning: >-
@@ -63,15 +67,15 @@ signatures:
           `zlog rules show recipe-recover-without-quorum` instead of resetting it.
         impact: stop
         for: not file-system
-      - check: If `raft.db` is corrupt, check that the other members have a leader.
+      - case: '`raft.db` is corrupt'
+        check: Check that the other members have a leader.
         command: '@cluster list'
-        run-on: another member, as root
+        expect: one leader. Do not continue without one.
+        run-on: another member
         for: not file-system
-      - repair: >-
-          If `raft.db` is corrupt and the other members have a leader, reset this controller and rejoin it:
-        risky: true
-        for: not file-system
-      - recipe: recipe-rejoin-node
+      - case: '`raft.db` is corrupt'
+        repair: Reset this controller and rejoin it.
+        recipe: recipe-rejoin-node
         risky: true
         for: not file-system
     see-also: If another controller process holds the files open, startup hangs without a message.
@@ -100,15 +104,15 @@ signatures:
         run-on: the controller's host
         warning: stop only the controller that fails to start. Stopping a working one can cause an outage.
         impact: stop
-      - check: Check that the directory is writable and has room for a full copy of the database.
-        command: df -h {.dir,directory|the directory}; ls -ld {.dir,directory|the directory}; ls -lh {.dir,directory|the directory}
-        run-on: the controller's host
+      - repair: Make the database's directory writable, with room for a full copy of the database.
+        recipe: inner-error
       - repair: >-
           If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
         warning: >-
           do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
           database.
         risky: true
+        for: any
       - repair: Start the controller to retry the backup and migration.
         command: '@start ziti-controller'
         run-on: the controller's host
@@ -150,6 +154,7 @@ signatures:
         for: not corrupt
       - check: Check this controller's host and the leader's for disk errors that made the snapshot unreadable.
         command: sudo journalctl -k -p err
+        expect: no output if the disks are healthy.
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
         for: corrupt
@@ -192,8 +197,7 @@ signatures:
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
         impact: stop
       - repair: Free disk space or fix the permissions. You can delete any partial `ctrl-ha.db.snapshot.*` files.
-        command: df -h {.datadir,directory|the cluster.dataDir path}; sudo ls -l {.datadir,directory|the cluster.dataDir path}
-        run-on: this controller's host
+        recipe: inner-error
       - repair: If `ctrl-ha.db` is missing, put the old database back.
         command: sudo mv -n {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir,directory|the cluster.dataDir path}/ctrl-ha.db
         run-on: this controller's host
@@ -236,22 +240,21 @@ signatures:
         run-on: this controller's host
       - check: Check whether the cluster has other members, and whether they have a leader.
         command: '@cluster list'
-        run-on: another member, as root
-      - repair: >-
-          If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
-          again until it has been removed:
+        expect: a leader other than this controller, unless it is the only member.
+        run-on: another member
+      - case: the other members have a leader
+        repair: Reset this controller and rejoin it. In a two-member cluster, run it again until it has been removed.
+        recipe: recipe-rejoin-node
         risky: true
-      - recipe: recipe-rejoin-node
-        risky: true
-      - repair: If this is the only member, recover the database from the newest Raft snapshot instead.
+      - case: this is the only member and no snapshot postdates the loss
+        repair: Recover the database from the newest Raft snapshot.
         command: zlog rules show recipe-model-from-snapshot
         warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
           older `ctrl-ha.db`; later changes would be lost permanently. If the controller had peers that are now gone,
           it cannot elect a leader, and `recipe-recover-without-quorum` loses the changes since the snapshot.
-      - repair: >-
-          If this is the only member and a snapshot postdates the loss, instead extract the last earlier one elsewhere,
-          start the controller and restore that file.
+      - case: this is the only member and a snapshot postdates the loss
+        repair: Extract the last earlier one elsewhere, start the controller and restore that file.
         command: zlog rules show recipe-restore-cluster
         warning: changes made after that snapshot are lost.
     see-also: >-
@@ -317,16 +320,19 @@ signatures:
       - cause: The controller is already a member, and too few of the other voters are running.
         check: look for `error dialing peer`.
     steps:
-      - repair: >-
-          If this controller should join an existing cluster, remove `db:` from its configuration. The 1.x Linux
-          package then needs the override in `package-check-refuses-clustered`.
+      - case: this controller should join an existing cluster
+        repair: >-
+          Remove `db:` from its configuration. The 1.x Linux package then needs the override in
+          `package-check-refuses-clustered`.
         run-on: the controller's host
-      - repair: If it is the first member of a new or restored cluster, set `raft.minClusterSize` to 1.
+      - case: it is the first member of a new or restored cluster
+        repair: Set `raft.minClusterSize` to 1.
         run-on: the controller's host
         warning: do not do this on any other member. It would bootstrap a second cluster.
-      - recipe: recipe-start
-      - repair: If it is already a member, start the other voters and repeat the import once there is a leader.
+      - case: it is already a member
+        repair: Start the other voters and repeat the import once there is a leader.
         command: zlog rules show recipe-restore-cluster
         warning: this replaces the data on every member.
+      - recipe: recipe-start
     samples:
       match: ['{"level":"panic","msg":"cannot sync raft to database as cluster has not settled within timeout","time":"2026-03-04T03:00:31.000Z"}']

@@ -36,10 +36,9 @@ signatures:
         check: run `df -h` on the data directory.
         if: {text: [no space left on device]}
     steps:
-      - investigate: Find the setting, file or certificate named after the error's last colon.
-        command: '@log-last ziti-controller 50'
-        run-on: the controller's host
-      - repair: Correct it and restart the controller.
+      - repair: Correct the setting, file or certificate named after the error's last colon.
+        recipe: inner-error
+      - repair: Start the controller again.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: do not delete or replace data to make the controller start. Data is rarely the cause.
@@ -139,23 +138,27 @@ signatures:
         for: stopped-serving
       - check: Find the process listening on the `interface` port, usually 1280.
         command: '@show-port {.port,listen-port|the port}'
+        expect: its name and PID.
         run-on: the controller's host
         for: not permission-denied or cannot-assign-requested or stopped-serving
-      - check: If it is another controller, determine which one has the correct config and data before stopping either.
+      - case: it is another controller
+        check: Find out which one has the correct config and data, and stop the other.
         command: '@status {.pid|the process ID}'
         run-on: the controller's host
         warning: stopping the wrong controller takes down the working network.
         for: not permission-denied or cannot-assign-requested or stopped-serving
-      - repair: >-
-          If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
-          panic is only a side effect.
+      - case: otherwise
+        repair: Correct `web[].bindPoints[].interface` and restart. Any nil pointer panic is only a side effect.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restart only the controller that fails to start. Restarting a working one can cause an outage.
         impact: stop
         for: not permission-denied or stopped-serving
-      - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
+      - repair: Give the service the capability to use ports below 1024, and restart it.
         command: 'sudo systemctl edit ziti-controller && @restart ziti-controller'
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: the controller's host
         warning: any other listeners of this controller are unavailable during the restart.
         impact: stop
@@ -180,16 +183,21 @@ signatures:
         check: run `systemctl show UNIT -p User -p AmbientCapabilities`.
         confirmed-by: [permission denied]
     steps:
-      - repair: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+      - case: to keep the port
+        repair: Give the service the capability to bind it.
         command: sudo systemctl edit {unit,.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: '{.at|the affected host}'
         risky: true
         for: any
+      - case: to avoid that on a new installation
+        repair: Configure port 1024 or higher.
+        warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
       - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
-      - repair: On a new installation, you can use port 1024 or higher instead.
-        warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
 
   - id: web-protocol-twice
     title: Two listeners use the same port and protocol
@@ -209,6 +217,7 @@ signatures:
     steps:
       - check: Find the duplicate addresses.
         command: sudo grep -nE '(interface|bind|address):' {.configuration|the configuration file}
+        expect: two entries with the same port.
         run-on: '{.at|the affected host}'
       - repair: Merge the two entries, or move the newer one to another port, then restart the service.
         run-on: in the configuration
@@ -243,21 +252,24 @@ signatures:
     steps:
       - check: List the certificate's SANs.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
+        expect: the names that `address` may use.
         run-on: the controller's host
-      - repair: >-
-          If clients use one of those names, set `address` to it, and `edge.api.address` if it has the same value. Then
-          start the controller.
+      - case: clients use one of those names
+        repair: Set `address` to it, and `edge.api.address` if it has the same value. Then start the controller.
         run-on: in the configuration
         warning: enrolled clients keep dialing their current name, and stay locked out unless the certificate has it.
-      - repair: If you need the new name instead, back up the current certificate.
+      - case: otherwise
+        repair: Back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
         run-on: the controller's host
-      - repair: >-
-          With an image or the 1.x package, set `ZITI_AUTO_RENEW_CERTS=false`, or the next startup may overwrite the
-          new certificate.
+      - case: otherwise
+        repair: >-
+          Set `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or the next startup may overwrite the new
+          certificate.
         run-on: the controller's host
         warning: you must then renew the certificates yourself within a year, or clients will reject the controller.
-      - repair: >-
+      - case: otherwise
+        repair: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller. Set `IP_ADDRESSES` if it needs IP SANs.
         command: '@pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip "${IP_ADDRESSES-}" --allow-overwrite'
@@ -265,9 +277,8 @@ signatures:
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
-      - repair: >-
-          If the package renews the certificate monthly, add the new name to the renewal service so that it is not
-          dropped.
+      - case: otherwise
+        repair: Add the new name to the package's renewal service, if it has one, so that the name is not dropped.
         command: sudo systemctl edit --full ziti-controller-cert-renewal.service
         run-on: the controller's host
         versions: '>=2.0'
@@ -425,10 +436,14 @@ signatures:
     steps:
       - check: Inspect the start of the file.
         command: head {.file|the configuration file}
+        expect: 'a line `v: 3`.'
         run-on: '{.at|the affected host}'
-      - repair: If it is the wrong file, pass the correct config path.
-      - repair: If it is truncated, restore it from a backup.
-      - repair: 'If only the version is missing or mistyped, set an unindented `v: 3` at the top.'
+      - case: it is the wrong file
+        repair: Pass the correct config path.
+      - case: it is truncated
+        repair: Restore it from a backup.
+      - case: only the version is missing or mistyped
+        repair: 'Set an unindented `v: 3` at the top.'
 
   - id: enrollment-signer-not-loaded
     title: Controller cannot load its enrollment signing certificate
@@ -462,6 +477,7 @@ signatures:
     steps:
       - check: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
+        expect: a file that the service user can read, in directories that it can enter.
         run-on: the controller's host
         for: not setting-missing
       - repair: Set absolute paths that the service user can read, then restart the controller.

@@ -51,13 +51,17 @@ signatures:
       - '`identity.cert` does not match `identity.key`, so all outbound connections fail.'
       - '`identity.server_cert` needs its own `identity.server_key`, so only inbound connections fail.'
     steps:
-      - check: Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`.
-      - repair: >-
-          If they differ, pair each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and
-          restart the process.
-      - check: >-
-          If the certificate matches neither configured key, compare it with the other keys on the host and in backups.
-      - repair: If no key matches, reissue the controller's certificate. For a router or an identity, re-enroll instead.
+      - check: Compare the certificate with each key, including other keys on the host and in backups.
+        command: |-
+          sudo openssl x509 -noout -pubkey -in {.cert|the certificate file};
+          sudo openssl pkey -pubout -in {.key|the key file}
+        expect: the same public key twice for a matching pair.
+      - case: a key matches
+        repair: >-
+          Pair each certificate with its key (`cert` and `key`, `server_cert` and `server_key`) and restart the
+          process.
+      - case: no key matches
+        repair: Reissue the controller's certificate, or re-enroll a router or an identity.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         risky: true
@@ -196,13 +200,18 @@ diagnoses:
     cause: It may be expired, issued by a different CA or missing a SAN. Only the clients' logs show which.
     remedy:
       - check: Check the certificate's SANs, validity dates and issuer.
-        command: openssl s_client -connect "${ADDRESS:?the HOST:PORT that clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName
+        command: |-
+          openssl s_client -connect "${ADDRESS:?the HOST:PORT that clients use}" </dev/null 2>/dev/null |
+            openssl x509 -noout -subject -issuer -dates -ext subjectAltName
+        expect: current dates, and the hostname that clients use among the SANs.
         run-on: '{node}'
-      - repair: If it is expired or missing a SAN, reissue it. For a router, re-enroll instead.
+      - case: it is expired or missing a SAN
+        repair: Reissue it. For a router, re-enroll instead.
         command: zlog rules show recipe-controller-certificate
         warning: do not change the CA; every router and client would need re-enrollment.
         risky: true
-      - check: If the certificate is valid, read the log of a client whose address appears in `remote`.
+      - case: otherwise
+        check: Run zlog on the log of a client whose address appears in `remote`.
     confirm:
       - command: ziti edge login
         expect: an `x509` error

@@ -27,7 +27,8 @@ signatures:
     steps:
       - check: Find the controllers that run an older version.
         command: '@cluster list'
-        run-on: a controller's host, as root
+        expect: different values in the VERSION column.
+        run-on: a controller's host
       - prevent: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
         run-on: the hosts with the older version
         warning: >-
@@ -105,7 +106,8 @@ signatures:
       - prevent: Upgrade the older controller to the newest version in the cluster.
       - check: A few minutes after the upgrade, check that the controller is connected.
         command: '@cluster list'
-        run-on: the leader, as root
+        expect: true in its CONNECTED column.
+        run-on: the leader
       - repair: If the upgraded controller still does not replicate, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
@@ -137,17 +139,22 @@ diagnoses:
     remedy:
       - repair: Back up the database.
         command: '@controller snapshot-db'
-        run-on: any member, as root
+        expect: the backup's path.
+        run-on: any member
       - repair: >-
-          Upgrade {behind|each controller that is behind} to {newest-version|the newest version in `ziti agent cluster
-          list`}, one at a time. Writes resume automatically.
-        warning: do not downgrade; an older version may not read the newer data.
+          Upgrade {behind|each controller that is behind} to {newest-version|the newest version in the cluster}:
+          install that package, image or binary, and restart.
+        warning: do not downgrade; an older version may not read the newer data. Restart one controller at a time.
         impact: stop
         member: '{.another}'
       - investigate: Confirm that every controller runs the same version, and upgrade any that is behind.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
         for: resolved
+      - confirm: Confirm that the versions match. Writes then resume automatically.
+        command: '@cluster list'
+        expect: every member connected, with the same version.
+        run-on: the leader
     confirm:
       - command: '@cluster list'
         expect: different values in the `VERSION` column
@@ -256,9 +263,10 @@ diagnoses:
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
       - check: Find the controllers that run a version before 1.2.1.
-        command: '@cluster list'
-        run-on: any member, as root
-      - repair: Install the newest version in the cluster.
+        command: '@running-version'
+        expect: each controller's version.
+        run-on: each controller's host
+      - repair: Install the version that the newer controllers run.
         run-on: each of those controllers
         warning: do not downgrade the newer controllers; an older version may not read their data.
       - repair: Restart the service. The controller catches up automatically.
@@ -267,15 +275,17 @@ diagnoses:
         warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{.another}'
-      - check: After a few minutes, check that every controller is connected.
-        command: '@cluster list'
-        run-on: the leader, as root
-      - repair: If one is still not connected, reset it and rejoin it.
+      - repair: If one has not caught up after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         risky: true
-        last-resort: If one is still not connected, continue with the full procedure that --verbose shows.
-      - recipe: recipe-agent
+        last-resort: >-
+          If one still logs the error after a few minutes, continue with the full procedure that --verbose shows.
+        for: any
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: every member connected, with the same version.
+        run-on: the leader
     confirm:
       - command: '@cluster list'
         expect: widely differing values in the `VERSION` column
