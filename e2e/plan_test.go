@@ -108,6 +108,9 @@ func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 	pack := builtInPack(t)
 	check := func(id string, steps []rules.RemediationStep) {
 		for _, st := range steps {
+			if st.Recipe == rules.InnerError && st.Do == "" {
+				continue // the reason's steps have their own
+			}
 			if st.Purpose == "" && (st.Recipe == "" || st.Do != "" || pack.Recipe(st.Recipe).Purpose == "") {
 				t.Errorf("%s: %q has no purpose", id, st.Do+st.Recipe)
 			}
