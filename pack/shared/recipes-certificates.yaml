@@ -15,17 +15,20 @@ recipes:
     purpose: repair
     summary: Let the package, the image or cert-manager reissue the server and client certificates.
     steps:
-      - do: Check that the renewal service exists. A package upgraded from 1.x has none, and has stopped renewing.
+      - do: Check that the renewal service exists.
         command: systemctl cat ziti-controller-cert-renewal.service
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: package}
-      - do: If the service does not exist, stop here and reissue the certificates instead.
+        expect: a unit file. A package upgraded from 1.x has none, and has stopped renewing.
+      - case: the service does not exist
+        do: Stop here and reissue the certificates instead.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         versions: '>=2.0'
         if: {platform: package}
-      - do: Run the renewal service.
+      - case: otherwise
+        do: Run the renewal service.
         command: sudo systemctl start ziti-controller-cert-renewal.service
         run-on: '{node|the affected host}'
         versions: '>=2.0'
@@ -36,14 +39,19 @@ recipes:
         run-on: '{node|the affected host}'
         versions: '>=2.0'
         if: {platform: docker}
-      - do: In a cluster, or with an image before 1.6.6, stop here and reissue the certificates instead.
+      - case: the controller is in a cluster, or runs an image before 1.6.6
+        do: Stop here and reissue the certificates instead.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         versions: <2.0
         if: {platform: [package, docker]}
-      - do: >-
-          Set `ZITI_BOOTSTRAP` and `ZITI_AUTO_RENEW_CERTS` to `true`, so that the restart renews both certificates.
-          Restart a changed container with `docker compose up -d`.
+      - case: otherwise
+        do: >-
+          Turn on renewal at startup, in /opt/openziti/etc/controller/service.env or the container's environment. Restart
+          a changed container with `docker compose up -d`.
+        write: |
+          ZITI_BOOTSTRAP=true
+          ZITI_AUTO_RENEW_CERTS=true
         run-on: '{node|the affected host}'
         warning: do not do this in a cluster. 1.x renews without the SPIFFE ID, and the controller then cannot start.
         versions: <2.0
@@ -52,6 +60,7 @@ recipes:
         command: kubectl -n {namespace|the namespace} describe certificates
         run-on: '{node|the affected host}'
         if: {platform: kubernetes}
+        expect: the reason under Conditions or Events. If all are Ready, the controller only needs the restart.
       - do: Restart the controller.
         command: '@restart ziti-controller'
         run-on: '{node|the affected host}'
@@ -60,14 +69,10 @@ recipes:
           is back.
         impact: stop
         member: '{node}'
-      - do: Confirm that both expiry dates are in the future. If they are, do not reissue the certificates.
-        command: '@read-data ziti-controller pki/intermediate/certs/server.cert | openssl x509 -noout -enddate; @read-data ziti-controller pki/intermediate/certs/client.cert | openssl x509 -noout -enddate'
+      - confirm: Confirm that the certificates were renewed.
+        command: '@show-controller-expiry'
+        expect: only future dates. Otherwise, reissue the certificates.
         run-on: '{node|the affected host}'
-        if: {platform: [package, docker]}
-      - do: Confirm that every expiry date is in the future.
-        command: kubectl -n {namespace|the namespace} get certificates -o custom-columns=name:.metadata.name,expires:.status.notAfter
-        run-on: '{node|the affected host}'
-        if: {platform: kubernetes}
 
   - id: recipe-keep-certificates
     title: Keep automatic renewal from overwriting a controller's certificates
@@ -109,11 +114,19 @@ recipes:
           Issue the server certificate with its current SANs and any missing ones, listing IP SANs in `IP_ADDRESSES`.
           If the CA has no trust domain, give `--spiffe-id` the full URI (CLI 1.2.1 or later). Omit that flag only for a
           standalone controller that needs no SPIFFE ID.
-        command: '@pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-server --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id controller/{id|its ID in the member list (any name if standalone)}'
+        command: |-
+          @pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
+            --key-file "${KEY_NAME:?the name of the server key}" --server-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-server \
+            --server-name {id|its ID in the member list (any name if standalone)} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
+            --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA
         warning: peers reject a CA that they do not trust, and a member whose ID changes.
       - do: If `identity.cert` is a separate file, issue that client certificate with the same `--spiffe-id`.
-        command: '@pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-client --client-name {id|its ID in the member list (any name if standalone)} --spiffe-id controller/{id|its ID in the member list (any name if standalone)}'
+        command: |-
+          @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the name of that CA}" \
+            --key-file "${CLIENT_KEY_NAME:?the name of the key in identity.key}" --client-file "${NEW_NAME:?an unused name such as ctrl2-renewed}"-client \
+            --client-name {id|its ID in the member list (any name if standalone)} \
+            --spiffe-id controller/{id|its ID in the member list (any name if standalone)}
         run-on: the host that holds the CA
       - do: >-
           Replace the server certificate. The new chain files are in the CA's `certs` directory; if that is on another
@@ -135,9 +148,14 @@ recipes:
           is back.
         impact: stop
         member: '{node}'
-      - do: Confirm that both certificates expire in the future and have the intended SANs.
-        command: '@read-file "${CERT:?the identity.server_cert path}" | openssl x509 -noout -enddate -ext subjectAltName && @read-file "${CLIENT_CERT:?the identity.cert path}" | openssl x509 -noout -enddate -ext subjectAltName'
+      - confirm: Confirm that the new certificates are installed.
+        command: |-
+          @read-file "${CERT:?the identity.server_cert path}" |
+            openssl x509 -noout -enddate -ext subjectAltName &&
+          @read-file "${CLIENT_CERT:?the identity.cert path}" |
+            openssl x509 -noout -enddate -ext subjectAltName
         run-on: '{node|the affected host}'
+        expect: two future dates, and the intended SANs.
 
   - id: recipe-change-ca
     title: Reissue a controller's PKI under the cluster's root CA
@@ -160,24 +178,40 @@ recipes:
     steps:
       # pki/root also holds the key of that member's intermediate, which must stay behind.
       - do: Export the cluster's root CA, and move root-ca.tar to {node|the affected host}.
-        command: 'install -m 600 /dev/null root-ca.tar && @in-controller-directory tar -C pki -cf - root/certs/root.cert root/keys/root.key root/index.txt > root-ca.tar'
+        command: |-
+          install -m 600 /dev/null root-ca.tar &&
+          @in-controller-directory tar -C pki -cf - \
+            root/certs/root.cert root/keys/root.key root/index.txt > root-ca.tar
         run-on: the healthy member that holds the root key
         warning: anyone with this file can impersonate a controller. Transfer it over SSH, and leave no copy behind.
       - do: Unpack the root CA into a new directory.
-        command: '@in-controller-directory mkdir -m 700 pki.new && @in-controller-directory tar -C pki.new -xf - < root-ca.tar'
+        command: |-
+          @in-controller-directory mkdir -m 700 pki.new &&
+          @in-controller-directory tar -C pki.new -xf - < root-ca.tar
         run-on: '{node|the affected host}'
       - do: Create the controller's intermediate CA.
-        command: '@in-controller-directory ziti pki create intermediate --pki-root pki.new --ca-name root --intermediate-file intermediate --intermediate-name {id|its controller ID}-signer'
+        command: |-
+          @in-controller-directory ziti pki create intermediate --pki-root pki.new --ca-name root \
+            --intermediate-file intermediate --intermediate-name {id|its controller ID}-signer
         run-on: '{node|the affected host}'
       - do: Issue the server certificate with the controller's current SANs, listing IP SANs in `IP_ADDRESSES`.
-        command: '@in-controller-directory ziti pki create server --pki-root pki.new --ca-name intermediate --server-file server --server-name {id|its controller ID} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}'
+        command: |-
+          @in-controller-directory ziti pki create server --pki-root pki.new --ca-name intermediate --server-file server \
+            --server-name {id|its controller ID} --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES-}" \
+            --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}
         run-on: '{node|the affected host}'
         warning: a member must keep its ID. A new controller needs an unused one, or it will displace a member.
       - do: Issue the client certificate for the same key.
-        command: '@in-controller-directory ziti pki create client --pki-root pki.new --ca-name intermediate --key-file server --client-file client --client-name {id|its controller ID} --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}'
+        command: |-
+          @in-controller-directory ziti pki create client --pki-root pki.new --ca-name intermediate \
+            --key-file server --client-file client \
+            --client-name {id|its controller ID} \
+            --spiffe-id spiffe://"${TRUST_DOMAIN:?the trust domain of the cluster}"/controller/{id|its controller ID}
         run-on: '{node|the affected host}'
       - do: Delete the copies of the root key, which the controller does not need.
-        command: '@in-controller-directory rm pki.new/root/keys/root.key && rm root-ca.tar'
+        command: |-
+          @in-controller-directory rm pki.new/root/keys/root.key &&
+          rm root-ca.tar
         run-on: '{node|the affected host}'
         warning: keep the original on the healthy member. Without it, you cannot add another controller.
       - do: Turn off automatic renewal, which would drop the SPIFFE ID.
@@ -189,24 +223,30 @@ recipes:
         command: zlog rules show recipe-keep-certificates
         versions: '>=2.0'
       - do: Stop the controller and switch to the new PKI. The old one is kept as pki.old.
-        command: '@stop ziti-controller && @replace-pki'
+        command: |-
+          @stop ziti-controller &&
+          @replace-pki
         run-on: '{node|the affected host}'
         warning: routers and identities that enrolled under the old root can no longer connect to this controller.
         impact: stop
         member: '{node}'
-      - do: If this controller bootstrapped its own cluster, reset it and add it in place of the next two steps.
+      - case: this controller bootstrapped its own cluster
+        do: Reset it and add it.
         command: zlog rules show recipe-fresh-data
         warning: >-
           anything that exists only on this controller will be lost. Never add it with its own data; Raft cannot merge
           two histories.
-      - do: Start the controller.
+      - case: otherwise
+        do: Start the controller.
         command: '@start ziti-controller'
         run-on: '{node|the affected host}'
-      - do: If the controller is uninitialized and not yet a member, add it.
+      - case: otherwise
+        do: Add the controller, unless it is already a member.
         command: zlog rules show recipe-add-member
       - do: Re-enroll any routers and identities that enrolled under the old root. For a router, follow this procedure.
         command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the current certificate immediately.
-      - do: Confirm that the controller is listed as connected.
+      - confirm: Confirm that the controller has joined.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
+        expect: true in its CONNECTED column.

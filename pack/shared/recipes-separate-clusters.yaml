@@ -10,7 +10,7 @@ recipes:
     clustered: true
     requires:
       - Confirm that the controllers are running. With more than two, repeat these steps for each before any reset.
-      - Have the administrator's password of each controller, and `jq`.
+      - Have the administrator's password of each controller.
     steps:
       - do: Start the controller, which has stopped.
         command: '@start ziti-controller'
@@ -28,56 +28,83 @@ recipes:
         command: '@start ziti-controller'
         run-on: '{stopped}'
         if: {known: stopped}
-      - recipe: recipe-agent
       - do: Back up the database.
         command: '@controller snapshot-db'
-        run-on: '{keep|the first controller}, as root'
+        expect: the backup's path. Do not continue without it.
+        run-on: '{keep|the first controller}'
       - do: Back up the database.
         command: '@controller snapshot-db'
-        run-on: '{node|the second controller}, as root'
+        expect: the backup's path. Do not continue without it.
+        run-on: '{node|the second controller}'
       - do: Back up the database.
         command: '@controller snapshot-db'
-        run-on: '{rest}, as root'
+        expect: the backup's path. Do not continue without it.
+        run-on: '{rest}'
         if: {known: rest}
-      - do: Export the entities on {keep|the first controller} as JSON.
-        command: ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} && (for type in identities authenticators services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > first-$type.json || ! echo "the export of $type failed" || exit; done)
-      - do: Export the same from {node|the second controller}.
-        command: ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} && (for type in identities authenticators services edge-routers transit-routers terminators config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers; do ziti edge list $type 'true limit none' -j > second-$type.json || ! echo "the export of $type failed" || exit; done)
+      - do: Log in to the management APIs of {keep|the first controller} and {node|the second}, and compare their data.
+        command: |-
+          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} -i {keep} &&
+          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} -i {node} &&
+          zlog compare {keep} {node}
+        expect: what only each controller has, except changed passwords. Do not continue after an error.
+        if: {known: node.id}
+      - do: Log in to the management APIs of {keep|the first controller} and {node|the second}, and compare their data.
+        command: |-
+          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} -i first &&
+          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} -i second &&
+          zlog compare first second
+        expect: what only each controller has, except changed passwords. Do not continue after an error.
+        if: {unknown: node.id}
+      - do: Repeat the comparison, with the hostname of {rest} and a new name in the second login.
+        if: {known: rest}
       - do: >-
-          Compare the exports. Lines with `<` show what only {keep|the first controller}
-          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. Changed passwords
-          are not shown. After the repair, repeat the changes that you need, or revoked access will return. Routers and
-          identities whose certificate only the discarded controller has must enroll again.
-        command: '@compare-exports'
-        if: {unknown: [kept-writes, lost-writes]}
-      - do: >-
-          Compare the exports. Lines with `<` show what only {keep|the first controller}
-          has, and lines with `>` what only {node|the second} has: a whole entity, or one field's value. Changed passwords
-          are not shown. After the repair, repeat the changes that you need, or revoked access will return. Routers and
-          identities whose certificate only the discarded controller has must enroll again.
-          From before any join, the logs show {kept-writes|an unknown number of writes} on {keep|the first controller},
-          and {lost-writes|an unknown number} on {node|the second}. One write can import a whole database.
-        command: '@compare-exports'
+          Weigh the differences. From before any join, the logs show {kept-writes|an unknown number of writes} on
+          {keep|the first controller}, and {lost-writes|an unknown number} on {node|the second}. One write can import a
+          whole database.
         if: {known: [kept-writes, lost-writes]}
-      - do: >-
-          Repeat both exports and the comparison in a new directory, with the hostname of {rest} in the second export.
+      - recipe: recipe-choose-data
+        with: {keep: '{keep}', node: '{node}', joined: '{joined}'}
+        if: {known: [joined, refused]}
+
+  - id: recipe-choose-data
+    title: Choose which of two clusters to keep
+    purpose: repair
+    steps:
+      - case: to keep {keep|the first controller}'s data
+        do: Continue with the next step.
+        if: {known: joined, unknown: rest}
+      - case: to keep {keep|the first controller}'s data
+        do: Check which member leads, because a reset controller receives the leader's data.
+        command: '@cluster list'
+        expect: >-
+          a leader whose data you keep. Otherwise, repeat the command with `transfer-leadership {keep.id|ID}` in place of
+          `list`.
+        run-on: '{keep}'
         if: {known: rest}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
-      - do: >-
-          Choose which data to keep. The remaining steps keep only {keep}'s. To keep another controller's data instead,
-          stop here and follow `zlog rules show recipe-restore-alone` on that controller, with its new backup.
+      - case: to keep {node|the second controller}'s data
+        do: Stop here, and restore its new backup on that controller.
+        command: zlog rules show recipe-restore-alone
+        warning: anything that exists only on the other controllers will be lost.
         if: {known: joined}
-      - do: >-
-          Choose which data to keep. The remaining steps keep only {keep}'s. To keep {node}'s data instead, stop here
-          and follow `zlog rules show recipe-fresh-data` on {keep}, adding it from {node}. Either way, stop any other
-          members of the discarded cluster first, and reset each in turn.
-        if: {known: refused}
+      - case: to keep {keep|the first controller}'s data
+        do: Continue. If the discarded cluster has other members, stop them first and reset each in turn.
+        if: {unknown: joined}
+      - case: to keep {node|the second controller}'s data
+        do: Stop here. Stop {keep|the first controller} and any other members of its cluster, and reset each in turn.
+        command: zlog rules show recipe-fresh-data
+        warning: anything that exists only in that cluster will be lost.
+        if: {unknown: joined}
 
   - id: recipe-confirm-repair
     title: Confirm a repair from the new logs
     purpose: confirm
     steps:
-      - do: >-
-          Export each controller's log again into a new directory, `after/`, next to the old logs, and confirm that the
-          finding is resolved.
-        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
+      - confirm: Export each controller's log again into new-logs/, and confirm the repair.
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as resolved.
+        if: {unknown: rest}
+      - confirm: Reset {rest} too. After each reset, export every controller's log again into new-logs/.
+        command: zlog --verbose new-logs/
+        expect: the steps for the next controller and, after the last, this problem listed as resolved.
+        if: {known: rest}

@@ -43,6 +43,8 @@ recipes:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: the affected host
+        expect: >-
+          "active (running)".
       - do: >-
           Search the OpenZiti issues for {function|the first OpenZiti function in the stack trace}, and upgrade if a
           later version has a fix. If there is no issue, open one with the full stack trace.
@@ -55,8 +57,8 @@ recipes:
     steps:
       - do: Back up the database. Do not give the command a path; it could overwrite a file.
         command: '@controller snapshot-db'
-        run-on: '{node|the affected host}, as root'
-      - recipe: recipe-agent
+        run-on: '{node|the affected host}'
+        expect: the backup's path. Do not continue without it.
 
   - id: recipe-copy-data
     title: Back up all of a controller's data
@@ -75,9 +77,7 @@ recipes:
         warning: >-
           anyone with the keys can create identities on your network, so protect the backup as carefully as the
           controller.
-      - do: >-
-          For a full backup of a Linux service or a Docker container, stop the controller and confirm that `pgrep`
-          prints nothing.
+      - do: For a full backup of a Linux service or a Docker container, stop the controller.
         command: "@stop ziti-controller; pgrep -af 'ziti (run )?controller'"
         run-on: '{node|the affected host}'
         warning: >-
@@ -86,10 +86,13 @@ recipes:
         impact: stop
         member: '{node}'
         if: {platform: [package, docker]}
+        expect: no process listed by `pgrep`.
       - do: >-
           For a Linux service or a Docker container, copy ctrl-ha.db, raft.db and snapshots together, then start the
           controller. For a standalone controller, copy the file named in `db:` instead.
-        command: '@copy-data {datadir,node.datadir|the dataDir path} {safe-dir|the absolute path of a new directory on another disk}; @start ziti-controller'
+        command: |-
+          @copy-data {datadir,node.datadir|the dataDir path} {safe-dir|the absolute path of a new directory on another disk};
+          @start ziti-controller
         run-on: '{node|the affected host}'
         warning: all three must come from the same moment, or the backup cannot be restored.
         if: {platform: [package, docker]}
@@ -100,27 +103,40 @@ recipes:
     requires:
       - Confirm that the controller is stopped.
     steps:
-      - do: >-
-          Move ctrl-ha.db, raft.db and snapshots into a new subdirectory. The command lists the moved databases, and
-          does nothing while the controller is running.
+      - do: Move the data into a new subdirectory.
         command: '@move-data {datadir,node.datadir|the dataDir path}'
         run-on: '{node|the affected host}'
         warning: do not delete these files or their volume; they may be your only backup.
         impact: reset
         member: '{node}'
+        expect: >-
+          the new paths of both databases. No output means that the controller is running or the directory has no data;
+          stop here.
 
   - id: recipe-start-empty
     title: Start a controller without letting it bootstrap a cluster
     purpose: repair
     steps:
-      - do: Comment out any `db:` line in the configuration, because an empty controller bootstraps a cluster from it.
+      - do: Comment out any `db:` line in the Linux package's configuration, or the controller will bootstrap from it.
+        command: "@edit-controller-setting '^db:'"
+        write: '#db: ...'
+        expect: no output after you close the editor.
+        run-on: '{node|the affected host}'
+        if: {platform: package}
+      - do: Comment out any `db:` line in the Docker volume's configuration, or the controller will bootstrap from it.
         command: '@unset-db'
         run-on: '{node|the affected host}'
-      - do: >-
-          Disable the Linux package's pre-start check, which requires `db:`. This also stops certificate renewal at
-          startup.
-        command: systemctl cat ziti-controller | grep 'entrypoint.bash check' && sudo mkdir -p /etc/systemd/system/ziti-controller.service.d && printf '[Service]\nExecStartPre=\n' | sudo tee /etc/systemd/system/ziti-controller.service.d/clustered.conf && sudo systemctl daemon-reload
+        if: {platform: docker}
+      - do: Turn off the Linux package's pre-start check, which requires `db:`.
+        command: |-
+          systemctl cat ziti-controller | grep 'entrypoint.bash check' &&
+          sudo systemctl edit ziti-controller
+        write: |
+          [Service]
+          ExecStartPre=
+        expect: an editor. If none opens, the unit has no such check; continue.
         run-on: '{node|the affected host}'
+        warning: this also stops certificate renewal at startup.
         versions: <2.0
         if: {platform: package}
       - do: >-
@@ -154,7 +170,7 @@ recipes:
           Confirm that the cluster has a leader, and does not list this controller. If it is listed, use `zlog rules
           show recipe-rejoin-node` instead.
         command: '@cluster list'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
     steps:
       - do: '{do|Stop the controller.}'
         command: '@stop ziti-controller'
@@ -163,7 +179,7 @@ recipes:
         impact: stop
         member: '{node}'
       - recipe: recipe-start-fresh
-        with: {node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}', member: '{member}'}
+        with: {node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}', member: '{member}', compared: '{compared}'}
 
   - id: recipe-start-fresh
     title: Reset a stopped, non-member controller and add it to the cluster
@@ -176,61 +192,94 @@ recipes:
     prepare:
       - do: Confirm that the cluster does not list this controller.
         command: '@cluster list'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
     steps:
       - recipe: recipe-move-data
         with: {node: '{node|the affected host}'}
+      - do: >-
+          Set `raft.minClusterSize` to 99, so that the empty controller does not bootstrap its own cluster.
+          Keep any old line as a comment.
+        command: "@edit-controller-setting '^ *minClusterSize:'"
+        write: |
+          raft:
+            #minClusterSize: <old value>
+            minClusterSize: 99
+        expect: one line, with 99.
+        run-on: '{node|the affected host}'
+        versions: <1.2
+        if: {platform: [package, kubernetes]}
       - do: Set `raft.minClusterSize` to 99, so that the empty controller does not bootstrap its own cluster.
         command: "@edit-controller-config '/^ +minClusterSize:/s/^/#reset /; s/^( +)dataDir:.*/&\\n\\1minClusterSize: 99 #reset/'"
         run-on: '{node|the affected host}'
         versions: <1.2
+        if: {platform: docker}
       - recipe: recipe-start-empty
         with: {node: '{node|the affected host}'}
-      - do: >-
-          Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
-          creates a new private /tmp.
-        command: '@enter-agent-namespace'
-        run-on: '{node|the affected host}'
-        versions: <2.0
-      - do: >-
-          Confirm that the controller lists no voters. If it lists any, it has old data or has bootstrapped again, so
-          stop it and repeat the reset.
+      - do: Check that the controller is empty.
         command: '@cluster list'
-        run-on: '{node|the affected host}, as root'
+        run-on: '{node|the affected host}'
         if: {unknown: member}
+        expect: no voters. Otherwise, it has old data or has bootstrapped again, so stop it and repeat the reset.
       # A second voter stops all writes until it responds, so it must first show that it can.
-      - do: Add the controller as a non-voter, so that writes continue even if it fails to join.
+      - do: Add the reset controller as a non-voter, so that writes continue even if it fails to join.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} --voter=false'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
         if: {unknown: [member, node.other-voters]}
       - do: >-
-          Add the controller, with `--voter=false` if it is meant to be a non-voter. The existing voters,
+          Add the reset controller, with `--voter=false` if it is meant to be a non-voter. The existing voters,
           {node.other-voters}, keep quorum while it joins.
         command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
         if: {known: node.other-voters, unknown: member}
-      - do: Wait until the controller is listed as connected. It may exit once to load the data, and is then restarted.
+      - do: Wait until the reset controller has joined.
         command: '@cluster list'
-        run-on: '{other|a healthy member}, as root'
-      - do: >-
-          Make the controller a voter by adding it again, and confirm that it is listed as one. Skip this only if it is
-          meant to be a non-voter.
-        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
-        run-on: '{other|a healthy member}, as root'
+        expect: true in its CONNECTED column. It may restart once to load the data.
+        run-on: '{other|a healthy member}'
+        if: {unknown: [member, node.other-voters]}
+      - do: Wait until the reset controller has joined.
+        command: '@cluster list'
+        expect: true in its CONNECTED column. It may restart once to load the data.
+        run-on: '{other|a healthy member}'
+        versions: <1.2
+        if: {known: [member, node.other-voters]}
+      - do: Promote the reset controller by adding it again, unless it should remain a non-voter.
+        command: '@cluster add {address,node.address|its advertised address, such as tls:host:6262}'
+        run-on: '{other|a healthy member}'
+        warning: with two voters, writes fail whenever either is down.
         versions: '>=1.2.1'
         if: {unknown: [member, node.other-voters]}
-      - do: >-
-          Make the controller a voter, and confirm that it is listed as one. Skip this only if it is meant to be a
-          non-voter. This version cannot promote a member, so the command removes it and adds it again.
-        command: '@cluster remove {id,node.id|its ID in the member list} && @cluster add {address,node.address|its advertised address, such as tls:host:6262} && @cluster list'
-        run-on: '{other|a healthy member}, as root'
+      - do: Promote the reset controller, unless it should remain a non-voter. This version must remove it and add it again.
+        command: |-
+          @cluster remove {id,node.id|its ID in the member list} &&
+          @cluster add {address,node.address|its advertised address, such as tls:host:6262}
+        run-on: '{other|a healthy member}'
         warning: with two voters, writes fail whenever either is down.
         versions: <1.2.1
         if: {unknown: [member, node.other-voters]}
+      - do: >-
+          Set `raft.minClusterSize` back to its previous value, because a higher one prevents a later restore.
+          If it had none, delete the line.
+        command: "@edit-controller-setting '^ *minClusterSize:'"
+        write: |
+          raft:
+            minClusterSize: <old value>
+        expect: no line with 99.
+        run-on: '{node|the affected host}'
+        versions: <1.2
+        if: {platform: [package, kubernetes]}
       - do: Set `raft.minClusterSize` back to its previous value, because a higher one prevents a later restore.
         command: "@edit-controller-config '/#reset$/d; s/^#reset //'"
         run-on: '{node|the affected host}'
         versions: <1.2
+        if: {platform: docker}
+      - do: >-
+          Repeat the changes that only {node|the reset controller} had, or revoked access will return. Re-enroll the
+          routers and identities whose certificates only it knew; `zlog compare` printed the commands.
+        if: {known: compared}
+      - confirm: Confirm that the reset controller has joined. It may restart once to load the data.
+        command: '@cluster list'
+        expect: one leader, and that controller connected.
+        run-on: the leader
 
   - id: recipe-reset-in-place
     title: Reset a member whose vote the cluster needs
@@ -243,10 +292,11 @@ recipes:
     prepare:
       - do: Back up the database that you keep.
         command: '@controller snapshot-db'
-        run-on: '{other|another member}, as root'
+        run-on: '{other|another member}'
+        expect: the backup's path. Do not continue without it.
     steps:
       - recipe: recipe-fresh-data
-        with: {do: "Stop the controller. It stays a member, because the cluster cannot elect a leader without its vote.", node: '{node|the affected host}', other: '{other|another member}', member: 'yes'}
+        with: {do: "Stop the controller. It stays a member, because the cluster cannot elect a leader without its vote.", node: '{node|the affected host}', other: '{other|another member}', member: 'yes', compared: '{compared}'}
 
   - id: recipe-add-member
     title: Add an uninitialized controller to a cluster
@@ -259,15 +309,14 @@ recipes:
     steps:
       - do: '{do|Add the controller to the cluster.}'
         command: '@cluster add {address|its advertised address, such as tls:host:6262}'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
         warning: >-
           if the cluster has only one voter, writes fail until the new voter responds. To avoid that, add it with
           `--voter=false` first, and repeat without the flag once it connects. On OpenZiti 1.1, remove it in between.
-      - do: >-
-          Wait for the controller to show as connected. It usually exits once after loading the data, and is
-          restarted automatically.
+      - confirm: Confirm that the controller has joined.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
+        expect: true in its CONNECTED column. It usually restarts once to load the data.
 
   - id: recipe-move-member
     title: Give a cluster member a new address
@@ -280,18 +329,23 @@ recipes:
       - Confirm that the member is running at the new address, and that its certificate's SANs include that address.
     steps:
       # The moved member's own list marks no leader: a follower knows none, and ListMembers compares addresses.
-      - do: >-
-          Confirm that a member other than {node|the moved controller} leads. If none does, run the command on
-          {node|the moved controller} with `transfer-leadership` in place of `list`, and check again.
+      - do: Check which member leads.
         command: '@cluster list'
-        run-on: '{other|another member}, as root'
+        run-on: '{other|another member}'
         warning: >-
           do not continue while {node|the controller} leads. It would remove itself from the cluster and shut down its
           Raft.
         if: {unknown: non-voter}
+        expect: >-
+          a member other than {node|the moved controller}. If none leads, run the command on {node|the moved controller}
+          with `transfer-leadership` in place of `list`, and check again.
       - do: '{do|Add the controller again at its new address.}'
         command: '@cluster add {address|the new address (tls:HOST:PORT)} --voter={voter|the value in the VOTER column for its stored address}'
-        run-on: '{other|the leader}, as root'
+        run-on: '{other|the leader}'
+      - confirm: Confirm that the member has moved.
+        command: '@cluster list'
+        expect: one row for it, connected at the new address.
+        run-on: the leader
 
   - id: recipe-rejoin-node
     title: Reset a cluster member and rejoin it
@@ -302,13 +356,13 @@ recipes:
     requires:
       - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` before 1.4) in the configuration.
     steps:
-      - recipe: recipe-agent
-      - do: >-
-          Confirm that another member leads and that a majority of the other voters are connected. If
-          {node|the controller} leads, repeat the command with `transfer-leadership` in place of `list`. Note its ID,
-          address and voter status, because its removal takes them off the list.
+      - do: Check which member leads, and note the ID, address and voter status of {node|the controller}.
         command: '@cluster list'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
+        expect: >-
+          another member as the leader, and a majority of the other voters connected. If {node|the controller} leads,
+          repeat the command with `transfer-leadership` in place of `list`.
+        if: {unknown: node.removed}
       # Both of two voters have every committed entry. With more, the missing ones may be the only others that do.
       - do: >-
           If {node|the controller} is one of only two voters and there is no leader, it cannot be removed. Stop here and
@@ -318,22 +372,24 @@ recipes:
         if: {unknown: [node.other-voters, has-leader]}
       - do: Back up the database.
         command: '@controller snapshot-db'
-        run-on: '{other|a healthy member}, as root'
+        run-on: '{other|a healthy member}'
         if: {unknown: backed-up}
+        expect: the backup's path. Do not continue without it.
       - do: Back up the database if the controller is running.
         command: '@controller snapshot-db'
-        run-on: '{node|the affected host}, as root'
+        run-on: '{node|the affected host}'
         if: {unknown: [backed-up, node.stopped]}
       - do: Remove {node|the controller} from the cluster.
         command: '@cluster remove {id,node.id|the listed ID}'
-        run-on: '{other|a healthy member}, as root'
+        expect: success, even for an unknown ID. List the members again until it is no longer a voter.
+        run-on: '{other|a healthy member}'
         warning: >-
           unless a majority of the other voters are connected, {node|this controller} may hold the only copy of the
           data. A wrong ID removes a healthy member.
         impact: remove
         member: '{node}'
       - recipe: recipe-fresh-data
-        with: {do: Stop the controller once it is no longer listed as a voter., node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}'}
+        with: {node: '{node|the affected host}', address: '{address}', other: '{other|a healthy member}', compared: '{compared}'}
 
   - id: recipe-restore-cluster
     title: Restore a backup to a cluster that has a leader
@@ -365,7 +421,7 @@ recipes:
         versions: <1.2
       - do: Restore the backup, which replaces the database on every member.
         command: '@controller init-from-db {datadir,node.datadir|the dataDir path}/restore.db'
-        run-on: the leader, as root
+        run-on: the leader
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
           once; after a timeout, check first whether the controllers are restarting.
@@ -375,14 +431,15 @@ recipes:
         versions: '>=1.4'
       - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
         command: '@cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
-        run-on: the leader, as root
+        run-on: the leader
         warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
           once; after a timeout, check first whether the controllers are restarting.
         versions: '>=1.4'
-      - do: Once the controllers have restarted, confirm that every member is connected and that one is the leader.
+      - do: Once the controllers have restarted, confirm that the cluster is back.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
+        expect: one leader, and every member connected.
       - recipe: recipe-test-changes
 
   - id: recipe-fetch-copy
@@ -390,7 +447,10 @@ recipes:
     purpose: repair
     steps:
       - do: If the backup is in the controller's volume, where `snapshot-db` writes it, copy it out to a new file.
-        command: 'test ! -e "${COPY:?the path of the backup on this host}" && @copy-out "${SNAPSHOT:?the full path that snapshot-db printed}" "$COPY" && ls -l "$COPY"'
+        command: |-
+          test ! -e "${COPY:?the path of the backup on this host}" &&
+          @copy-out "${SNAPSHOT:?the full path that snapshot-db printed}" "$COPY" &&
+          ls -l "$COPY"
         run-on: '{node|the affected host}'
         if: {platform: [docker, kubernetes]}
 
@@ -410,15 +470,21 @@ recipes:
           restore modifies the staged file, so keep the original.
         if: {known: downgraded}
       - do: Stage the backup as restore.db in the data directory.
-        command: sudo install -m 600 "${COPY:?the path of the backup on this host}" {datadir,node.datadir|the dataDir path}/restore.db && sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
+        command: |-
+          sudo install -m 600 "${COPY:?the path of the backup on this host}" {datadir,node.datadir|the dataDir path}/restore.db &&
+          sudo chown --reference={datadir,node.datadir|the dataDir path} {datadir,node.datadir|the dataDir path}/restore.db
         run-on: '{node|the affected host}'
         if: {platform: package}
       - do: Stage the backup as restore.db in the data directory.
-        command: docker compose exec -T {compose|the Compose service} sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
+        command: |-
+          docker compose exec -T {compose|the Compose service} \
+            sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
         run-on: '{node|the affected host}'
         if: {platform: docker}
       - do: Stage the backup as restore.db in the data directory.
-        command: kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
+        command: |-
+          kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- \
+            sh -c 'cat > "$1/restore.db"' sh {datadir,node.datadir|the dataDir path} < "${COPY:?the path of the backup on this host}"
         run-on: '{node|the affected host}'
         if: {platform: kubernetes}
 
@@ -427,7 +493,9 @@ recipes:
     purpose: repair
     steps:
       - do: Create a test identity and confirm that it is listed.
-        command: ziti edge create identity restore-test; ziti edge list identities 'name="restore-test"'
+        command: |-
+          ziti edge create identity restore-test &&
+          ziti edge list identities 'name="restore-test"'
         warning: if it is not listed, the cluster is dropping writes. Stop and make no further changes.
         versions: '>=2.0.3'
       - do: Delete the test identity.
@@ -491,10 +559,21 @@ recipes:
         warning: do not continue on 2.0.3, which silently drops the writes that follow a restore into a new cluster.
         versions: '>=2.0.3 <2.1'
         if: {platform: kubernetes}
+      - do: >-
+          Set `raft.minClusterSize` to 1, or the restore will time out waiting for a leader.
+        command: "@edit-controller-setting '^ *minClusterSize:'"
+        write: |
+          raft:
+            minClusterSize: 1
+        expect: one line, with 1.
+        run-on: '{node|the first controller}'
+        versions: <1.2
+        if: {platform: [package, kubernetes]}
       - do: Set `raft.minClusterSize` to 1, or the restore will time out waiting for a leader.
         command: "@edit-controller-config 's/^( +minClusterSize:).*/\\1 1/'"
         run-on: '{node|the first controller}'
         versions: <1.2
+        if: {platform: docker}
       - recipe: recipe-move-data
         with: {node: '{node|the first controller}'}
         versions: <2.1
@@ -507,33 +586,32 @@ recipes:
       - recipe: recipe-place-copy
         with: {node: '{node|the first controller}', downgraded: 'yes'}
         versions: '>=2.0.3 <2.1'
-      - do: >-
-          Open a new shell in the service's mount namespace for `ziti agent`, because each start of the 1.x package
-          creates a new private /tmp.
-        command: '@enter-agent-namespace'
-        run-on: '{node|the first controller}'
-        versions: <2.0
       - do: Restore the backup.
         command: '@controller init-from-db {datadir,node.datadir|the dataDir path}/restore.db'
-        run-on: '{node|the first controller}, as root'
+        run-on: '{node|the first controller}'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: <1.4
       - do: Restore the backup.
         command: '@cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
-        run-on: '{node|the first controller}, as root'
+        run-on: '{node|the first controller}'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=1.4 <2.0.3'
       - do: Restore the backup. The command does nothing unless the controller runs OpenZiti 2.0.2.
-        command: '@running-version | grep -w v2.0.2 && @cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m'
-        run-on: '{node|the first controller}, as root'
+        command: |-
+          @running-version | grep -w v2.0.2 &&
+          @cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m
+        run-on: '{node|the first controller}'
         warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=2.0.3 <2.1'
-      - do: Wait until the controller has restarted, and confirm that it is listed as the only member and the leader.
+      - do: Wait until the controller has restarted.
         command: '@cluster list'
-        run-on: '{node|the first controller}, as root'
+        run-on: '{node|the first controller}'
         versions: <2.1
+        expect: this controller as the only member and the leader.
       - do: Upgrade to the version that the other members run.
-        command: 'sudo apt-get install openziti="${VERSION:?the version of the other members, such as 2.0.3}" && @restart ziti-controller'
+        command: |-
+          sudo apt-get install openziti="${VERSION:?the version of the other members, such as 2.0.3}" &&
+          @restart ziti-controller
         run-on: '{node|the first controller}'
         warning: clients cannot authenticate during the restart.
         versions: '>=2.0.3 <2.1'
@@ -549,7 +627,10 @@ recipes:
         member: '{.another}'
         if: {platform: docker}
       - do: Change the image back to that of the other members, and wait for the new pod.
-        command: kubectl -n {namespace|the namespace} set image deployment/{deployment|the deployment name} "*=openziti/ziti-controller:${VERSION:?the version of the other members, such as 2.0.3}" && kubectl -n {namespace|the namespace} rollout status deployment/{deployment|the deployment name}
+        command: |-
+          kubectl -n {namespace|the namespace} set image deployment/{deployment|the deployment name} \
+            "*=openziti/ziti-controller:${VERSION:?the version of the other members, such as 2.0.3}" &&
+          kubectl -n {namespace|the namespace} rollout status deployment/{deployment|the deployment name}
         run-on: '{node|the first controller}'
         warning: clients cannot authenticate during the restart.
         versions: '>=2.0.3 <2.1'
@@ -586,11 +667,10 @@ recipes:
           Back up the database if the controller is still running. Type `DB_DIR` and `RAFT_INDEX`
           literally; the controller expands them, and the highest index has the newest data.
         command: '@controller snapshot-db DB_DIR/save-RAFT_INDEX.db'
-        run-on: every member, as root
+        run-on: every member
         warning: >-
           if the missing members can be brought back, do that instead. This recovery loses any writes that had
           not reached the survivors.
-      - recipe: recipe-agent
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: '@disable ziti-controller'
         run-on: every member, including those that may return
@@ -599,26 +679,31 @@ recipes:
         versions: '>=2.1'
         impact: stop
         member: '{.another}'
-      - do: Copy the stopped controller's data into a new subdirectory. The command lists the copied databases.
+      - do: Copy the stopped controller's data into a new subdirectory.
         command: '@duplicate-data {datadir,node.datadir|the dataDir path}'
         run-on: the member with the highest index
         warning: >-
           confirm that all three of ctrl-ha.db, raft.db and snapshots exist. Without ctrl-ha.db, the next step loses
           changes.
         versions: '>=2.1'
-      - do: >-
-          Recover this controller as the only member, answering `y` at the prompt. If the command hangs, a controller
-          is still running; if it fails with `database not open`, run it again.
+        expect: >-
+          the paths of both copies. No output means that the controller is running or a database is missing; stop here.
+      - do: Recover this controller as the only member, answering `y` at the prompt.
         command: '@recover-cluster'
         run-on: the member with the highest index
         warning: >-
           recovering more than one member creates separate clusters. Do not run `ziti` as root here, or the service
           will be unable to open its files.
         versions: '>=2.1'
-      - do: Start the controller and confirm that it is listed as the only member and the leader.
-        command: '@enable ziti-controller; sleep 20; @cluster list'
-        run-on: the member with the highest index, as root
+        expect: no error. If it hangs, a controller is still running. After `database not open`, run it again.
+      - do: Start the controller.
+        command: |-
+          @enable ziti-controller &&
+          sleep 20 &&
+          @cluster list
+        run-on: the member with the highest index
         versions: '>=2.1'
+        expect: this controller as the only member and the leader.
       - recipe: recipe-restore-alone
         versions: <2.1
         with: {node: the member with the highest index}
@@ -634,7 +719,9 @@ recipes:
       - Confirm that the data directory still contains raft.db and the snapshots directory.
     steps:
       - do: List the snapshots with their dates, and stop the controller.
-        command: 'sudo ls -lR "${DATADIR:?the dataDir path}/snapshots" && @stop ziti-controller'
+        command: |-
+          sudo ls -lR "${DATADIR:?the dataDir path}/snapshots" &&
+          @stop ziti-controller
         run-on: '{node|the affected host}'
         warning: >-
           do not delete anything or initialize the controller, even though its log suggests that; you could lose the
@@ -642,7 +729,12 @@ recipes:
         impact: stop
         member: '{node}'
       - do: Set the empty database aside and replace it with the newest snapshot.
-        command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the dataDir path}" "${SNAPSHOT:?the name of the newest directory under snapshots}"
+        command: |-
+          sudo sh -c '
+            gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" &&
+            chown --reference="$1" "$1/ctrl-ha.db.new" &&
+            mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" &&
+            mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the dataDir path}" "${SNAPSHOT:?the name of the newest directory under snapshots}"
         run-on: '{node|the affected host}'
         warning: >-
           do this only if every snapshot predates the loss; a later one contains the empty database. Unpacking any but
@@ -651,19 +743,24 @@ recipes:
       - do: Start the controller, which replays the changes made since the snapshot.
         command: '@start ziti-controller'
         run-on: '{node|the affected host}'
-      - do: Log in and confirm that your identities are listed.
+      - confirm: Log in, and confirm that the data is back.
         command: ziti edge list identities
+        expect: your identities.
 
   - id: recipe-start
     title: Start a controller after a failed startup
     purpose: repair
     steps:
-      - do: Start the controller and confirm that it stays up.
-        command: '@restart ziti-controller; sleep 10; @status ziti-controller'
+      - do: Start the controller.
+        command: '@restart ziti-controller'
         run-on: '{node|the affected host}'
         warning: if it exits again, read its log. Do not delete or replace its data to make it start.
         impact: stop
         member: '{node}'
+      - confirm: After a minute, confirm that the controller has stayed up.
+        command: '@status ziti-controller'
+        expect: running, with no restart since yours.
+        run-on: '{node|the affected host}'
 
   - id: recipe-restart-each
     title: Perform a rolling restart of a cluster
@@ -672,17 +769,17 @@ recipes:
     prepare:
       - do: Confirm that every voter is connected. With fewer than three voters, writes fail during each restart.
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
     steps:
       - do: Restart the controllers one at a time, leaving the leader until last.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: never restart two at once, or the cluster may lose quorum.
         impact: stop
-      - do: Wait for each controller to show as connected before restarting the next.
+      - do: Wait for each controller to rejoin before restarting the next.
         command: '@cluster list'
-        run-on: the leader, as root
-      - recipe: recipe-agent
+        run-on: the leader
+        expect: true in its CONNECTED column.
 
   - id: recipe-enrol-router
     title: Re-enroll a router
@@ -694,27 +791,52 @@ recipes:
       - Log in as an administrator with `ziti edge login`.
       - Confirm that you have root access to the router's host that does not depend on this router.
     steps:
-      - do: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: '{host|the router''s host}'
       - do: Issue a new enrollment token for the router.
-        command: ziti edge re-enroll edge-router {router|the ID or name} -o router.jwt
+        command: ziti edge re-enroll edge-router {router|the ID or name of the router} -o router.jwt
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, which expires in a few hours.
-      - do: Enroll the router with the new token.
-        command: '@enroll-router {token-dir|the absolute path of the directory that holds router.jwt}/router.jwt'
+      - recipe: recipe-use-router-token
+        with: {router: '{router}', host: "{host|the router's host}", token-dir: '{token-dir}'}
+
+  - id: recipe-use-router-token
+    title: Enroll a router with a new token
+    purpose: repair
+    requires:
+      - Save the router's enrollment token as router.jwt.
+    steps:
+      - do: Copy router.jwt to the current directory. Then back up, enroll and restart the router.
+        command: |-
+          @back-up-router &&
+          @enroll-router "$PWD/router.jwt" &&
+          @restore-owner ziti-router &&
+          @restart ziti-router
         run-on: "{host|the router's host}"
         warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent. A restarted
-          container exits after 30 seconds without a controller, so enroll within that time.
-      - do: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
+          this replaces the router's certificates and drops its connections. The directory must be the service's, or
+          the token is wasted.
+        expect: '"registration complete". In a container that keeps exiting, run this within 30 seconds of its start.'
+        if: {unknown: token-dir}
+      - do: Enroll the router after backing up its directory, and restart it.
+        command: |-
+          @back-up-router &&
+          @enroll-router {token-dir}/router.jwt &&
+          @restore-owner ziti-router &&
+          @restart ziti-router
         run-on: "{host|the router's host}"
-        warning: restarting drops all connections through this router.
-      - do: Confirm that the router is listed as online. If it is, no further step is needed.
+        warning: >-
+          this replaces the router's certificates and drops its connections. The directory must be the service's, or
+          the token is wasted.
+        expect: '"registration complete". In a container that keeps exiting, run this within 30 seconds of its start.'
+        if: {known: token-dir}
+      - confirm: Confirm that the router is online.
+        command: ziti edge list edge-routers 'id="{router}" or name="{router}"'
+        expect: true in the ONLINE column.
+        if: {known: router}
+      - confirm: Confirm that the router is online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in its ONLINE column.
+        if: {unknown: router}
 
   - id: recipe-allow-expired-certificate
     title: Allow an expired client certificate until it is renewed
@@ -725,11 +847,15 @@ recipes:
     steps:
       - do: Check which secondary factors the identity's auth policy requires.
         command: ziti edge list auth-policies 'id="{policy|the ID of the original auth policy}"' -j
+        expect: >-
+          `requireTotp` and `requireExtJwtSigner`, under `secondary`.
       - do: >-
           Create a temporary policy that allows expired certificates. Add `--secondary-req-totp` and
           `--secondary-req-ext-jwt-signer <id>` if the original policy requires them. It allows no password or external
           JWT as the primary method.
-        command: ziti edge create auth-policy expired-{identity|the identity ID} --primary-cert-allowed --primary-cert-expired-allowed
+        command: |-
+          ziti edge create auth-policy expired-{identity|the identity ID} \
+            --primary-cert-allowed --primary-cert-expired-allowed
       - do: >-
           Assign the temporary policy, so that the client can authenticate and renew its certificate. Current versions
           of ziti-edge-tunnel do so automatically.
