@@ -59,7 +59,7 @@ var commandGroups = []struct {
 }{
 	{
 		"Troubleshoot",
-		[]string{"diagnose", "collect", "explain", "dial", "timeline", "state", "preflight", "tui", "fleet"},
+		[]string{"diagnose", "collect", "explain", "dial", "timeline", "state", "preflight", "compare", "tui", "fleet"},
 	},
 	{"Share", []string{"report", "bundle", "redact", "mcp"}},
 	{"Find", []string{"list", "search", "show"}},

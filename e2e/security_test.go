@@ -20,7 +20,7 @@ import (
 // restrictedImports maps each sensitive package to the directories that may import it, with the reason. See
 // docs/security.md.
 var restrictedImports = map[string]map[string]string{
-	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/watch/follow": "--on-finding, without a shell", "internal/input/collect": "the fixed read-only commands of zlog collect"},
+	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/watch/follow": "--on-finding, without a shell", "internal/input/collect": "the fixed read-only commands of zlog collect", "internal/input/datamodel": "the fixed read-only commands of zlog compare"},
 	"syscall":   {"cmd": "signals and error numbers", "internal/watch/follow": "process groups", "internal/input/fileio": "inode numbers and file owners", "internal/input/collect": "stops the commands that it started"},
 	"unsafe":    {"parser": "borrows a record's text from the read buffer", "internal/share/redact": "borrows a line from the read buffer"},
 	"net/url":   {"internal/share/redact": "parsing only", "internal/report": "parsing only", "internal/watch/logstore": "store URLs"},
