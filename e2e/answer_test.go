@@ -188,7 +188,7 @@ func TestTwoBootstraps_NeverJoinedGetsAdvice(t *testing.T) {
 		t.Errorf("%s, exit status %d, %d clusters", r.Verdict, code, len(r.Clusters))
 	}
 	_, out, _ := runZlog(t, "", "diagnose", dir)
-	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "ziti edge list identities", "Warning: "} {
+	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "compare their data", "Warning: "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}

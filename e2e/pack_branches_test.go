@@ -33,11 +33,11 @@ func quorumRecovery(t *testing.T, version, installation string) []diagnosis.Step
 	return remediation(t, path)
 }
 
-// stepsText returns the instructions, commands and warnings of steps, one step per line.
+// stepsText returns the instructions, commands, warnings and notes of steps, one step per line.
 func stepsText(steps []diagnosis.Step) string {
 	var b strings.Builder
 	for _, st := range steps {
-		b.WriteString(st.Instruction() + " $ " + st.Command + " ! " + st.Danger + "\n")
+		b.WriteString(st.Instruction() + " $ " + oneLine(st.Command) + " ! " + strings.Join([]string{st.Danger, oneLine(st.Write), st.Expect}, " ") + "\n")
 	}
 	return b.String()
 }
@@ -152,14 +152,5 @@ func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 func TestRenewal_UpgradedPackageFallsBackToReissuing(t *testing.T) {
 	t.Parallel()
 	checkText(t, stepsText(recipeBranch(t, "recipe-renew-certificates", "2.0.3", "package")),
-		`upgraded from 1.x.*systemctl cat.*recipe-controller-certificate --ziti-version 2.0.3 --installation package.*systemctl start`, "")
-}
-
-func TestTwoBootstraps_ExportsWhatMustBeRecreated(t *testing.T) {
-	t.Parallel()
-	text := stepsText(remediation(t, "testdata/logs/two-bootstrapped-join"))
-	for _, kind := range strings.Fields(`identities services edge-routers configs config-types service-policies
-		edge-router-policies service-edge-router-policies posture-checks auth-policies cas ext-jwt-signers`) {
-		checkText(t, text, ` `+kind+`\b.* -j > first.* `+kind+`\b.* -j > second.*enroll again.*systemctl stop`, "--csv")
-	}
+		`systemctl cat.*upgraded from 1.x.*recipe-controller-certificate --ziti-version 2.0.3 --installation package.*systemctl start`, "")
 }

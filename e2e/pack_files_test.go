@@ -134,7 +134,7 @@ func TestPackCommands_MoveDataRespectsLocks(t *testing.T) {
 	if _, err := exec.LookPath("flock"); err != nil {
 		t.Skip("flock is not installed")
 	}
-	script := regexp.MustCompile(`'cd "\$1" && (.*)'`).FindStringSubmatch(builtInPack(t).DefaultCommand("@move-data dir"))[1]
+	script := regexp.MustCompile(`(?s)cd "\$1" &&\s+(.*)'`).FindStringSubmatch(builtInPack(t).DefaultCommand("@move-data dir"))[1]
 	for _, locked := range []string{"raft.db", "ctrl-ha.db", "snapshots"} {
 		data := t.TempDir()
 		for _, name := range []string{"raft.db", "ctrl-ha.db", "snapshots"} {
@@ -153,20 +153,21 @@ func TestPackCommands_MoveDataRespectsLocks(t *testing.T) {
 // The reset raises minClusterSize, and must later leave the configuration as it found it.
 func TestPackCommands_MinClusterSizeIsRestored(t *testing.T) {
 	t.Parallel()
+	checkText(t, stepsText(recipeBranch(t, "recipe-start-fresh", "v1.1.15", "package")),
+		`grep .*#minClusterSize: <old value> minClusterSize: 99 one line.*enable --now.*grep .* minClusterSize: <old value> no line with 99`, "")
 	var edits []string
-	for command := range fileCommands(t) {
-		if strings.HasPrefix(command, "sudo sed") && strings.Contains(command, "#reset") {
-			edits = append(edits, command)
+	for _, st := range recipeBranch(t, "recipe-start-fresh", "v1.1.15", "docker") {
+		if strings.Contains(st.Command, "#reset") {
+			edits = append(edits, st.Command)
 		}
 	}
-	slices.SortFunc(edits, func(a, b string) int { return len(b) - len(a) })
 	if len(edits) != 2 {
 		t.Fatalf("want one command that raises it and one that restores it, got %q", edits)
 	}
 	active := regexp.MustCompile(`(?m)^ +minClusterSize: *\d+`)
 	for _, config := range []string{"raft:\n    dataDir: /d\n#   minClusterSize: 1\n", "raft:\n    minClusterSize:  1\n    dataDir: /d\n"} {
-		s := newSandbox(t, []string{"var/lib/ziti-controller/"})
-		path := filepath.Join(s.root, "var/lib/ziti-controller/config.yml")
+		s := newSandbox(t, nil)
+		path := filepath.Join(s.root, "home/user/config.yml")
 		os.WriteFile(path, []byte(config), 0o600)
 		s.run(edits[0])
 		s.run(edits[0]) // the reset may have to be repeated

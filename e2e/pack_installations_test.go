@@ -27,7 +27,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		{"package", "sudo systemctl restart ziti-router", "sudo systemctl restart ziti-router"},
 		{"package", "@cluster list", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent cluster list --app-type controller`},
 		{"package", "@agent stack > dump.txt", `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount -- ziti agent stack > dump.txt`},
-		{"package", "@agent stats -t router", "ziti agent stats -t router"},
+		{"package", "@agent stats -t router", "sudo ziti agent stats -t router"},
 		{"compose", "sudo systemctl restart ziti-router", "docker compose restart ziti-router"},
 		{"compose", "@log-recent ziti-router 10m | grep 'a; b'", "docker compose logs --since 10m ziti-router 2>&1 | grep 'a; b'"},
 		{"compose", "@list-data ziti-router", "docker compose exec ziti-router ls -la /ziti-router/"},
@@ -48,7 +48,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		if at[c.in].ID() == "" {
 			t.Fatalf("%s is not known", c.in)
 		}
-		if got, _ := at[c.in].Command(c.command, "v1.6.8"); got != c.want {
+		if got, _ := at[c.in].Command(c.command, "v1.6.8"); oneLine(got) != c.want {
 			t.Errorf("%s: %s\nbecomes %s\nwant    %s", c.in, c.command, got, c.want)
 		}
 	}

@@ -1,8 +1,6 @@
 package e2e
 
 import (
-	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -20,7 +18,10 @@ var destroys = regexp.MustCompile(`\$ .*(mv ctrl-ha\.db|re-enroll edge-router|(r
 func TestPackOrder_DefaultAnswerHasTheWholeRepair(t *testing.T) {
 	t.Parallel()
 	needed := func(steps []diagnosis.Step) (n int) {
-		for _, st := range steps {
+		for i, st := range steps {
+			if i > 0 && st.Recipe != nil && st.RecipeCase == "" && diagnosis.InSameChoice(steps[i-1].Case, st.Case) {
+				continue // a choice within a recipe counts as one step
+			}
 			isHeading := st.Command == "" && strings.HasSuffix(st.Do, ":")
 			if !isHeading && st.Purpose != diagnosis.ToPrevent && st.Purpose != diagnosis.ToInvestigate {
 				n += max(1, st.Collapsed)
@@ -38,7 +39,7 @@ func TestPackOrder_DefaultAnswerHasTheWholeRepair(t *testing.T) {
 
 func TestPackOrder_BackupsAndChoicesPrecedeDestruction(t *testing.T) {
 	t.Parallel()
-	prepares := regexp.MustCompile(`^(Back up|Choose|Export the|Compare the exports)|^(If|To) [^.]*\binstead\b`)
+	prepares := regexp.MustCompile(`^(Back up|Choose|Export the|Log in .* compare their data)|^(If|To) [^.]*\binstead\b`)
 	// These exclude the reset of one of several members, which states that condition itself.
 	isForSoleController := regexp.MustCompile(`^If this is (the (cluster's )?only member|a standalone)`)
 	seen := 0
@@ -125,47 +126,15 @@ func TestPackOrder_ThreeBootstrappedControllers(t *testing.T) {
 			t.Errorf("%s is not backed up", node)
 		}
 	}
-	checkText(t, stepsText(steps[:first]), `hostname of ctrl2.*Choose which.*transfer-leadership ctrl3`, "")
+	checkText(t, stepsText(steps[:first]), `hostname of ctrl2.*To keep ctrl3.*transfer-leadership ctrl3`, "")
 	checkText(t, stepsText(steps[first:]), `Reset ctrl2 too`, `is not a voter`)
-}
-
-func TestPackOrder_FailedExportStopsTheComparison(t *testing.T) {
-	t.Parallel()
-	if _, err := exec.LookPath("jq"); err != nil {
-		t.Skip("jq is not installed")
-	}
-	steps := remediation(t, "testdata/logs/two-bootstrapped-join")
-	steps = steps[indexStep(steps, regexp.MustCompile(`^Export the entities`)):]
-	const works = `echo '{"data":[{"id":"a","name":"anna"}]}'`
-	for name, second := range map[string]string{
-		"login fails":    `return 1`,
-		"list times out": `test "$3" != identities && ` + works,
-		"error response": `test "$3" = cas && echo '{"error":{}}' && return 1; ` + works,
-	} {
-		dir := t.TempDir()
-		run := func(ziti string, st diagnosis.Step) (string, error) {
-			sh := exec.Command("sh", "-c", "ziti() { "+ziti+"; }; "+st.Command)
-			sh.Dir, sh.Env = dir, append(os.Environ(), "MY_PORT=1280")
-			out, err := sh.CombinedOutput()
-			return string(out), err
-		}
-		if out, err := run(works, steps[0]); err != nil {
-			t.Fatalf("%v: %s", err, out)
-		}
-		if _, err := run(second, steps[1]); err == nil {
-			t.Errorf("%s: the export succeeded", name)
-		}
-		if out, err := run(works, steps[2]); err == nil || !matchesPattern(`^second-\S+ is incomplete.*\n$`, out) {
-			t.Errorf("%s: the comparison returned %v: %s", name, err, out)
-		}
-	}
 }
 
 // Only the log of the moved member, ctrl3, has the startup that shows the 1.x package.
 func TestPackOrder_MoveAsksAnotherMemberAndReachesItsAgent(t *testing.T) {
 	t.Parallel()
 	steps := remediation(t, logsIn(t, filepath.Join("testdata", "raft", "moved"))...)
-	checkText(t, stepsText(steps), `was a mistake.*mount namespace.*cluster list.*cluster add`, "")
+	checkText(t, stepsText(steps), `was a mistake.*nsenter.*cluster list.*cluster add`, "")
 	for _, st := range steps {
 		if strings.HasPrefix(st.Machine, "ctrl3") && strings.Contains(st.Command, "cluster list") {
 			t.Errorf("the moved member is asked for the leader: %+v", st)

@@ -43,8 +43,11 @@ func stepsForVersion(steps []diagnosis.Step, version string) []diagnosis.Step {
 
 // indexStep returns the index of the first step that matches re, or -1. It matches against "INSTRUCTION $ COMMAND".
 func indexStep(steps []diagnosis.Step, re *regexp.Regexp) int {
-	return slices.IndexFunc(steps, func(st diagnosis.Step) bool { return re.MatchString(st.Do + " $ " + st.Command) })
+	return slices.IndexFunc(steps, func(st diagnosis.Step) bool { return re.MatchString(st.Do + " $ " + oneLine(st.Command)) })
 }
+
+// oneLine joins the lines of a command.
+func oneLine(command string) string { return unwrap(strings.ReplaceAll(command, "\\\n", "")) }
 
 // checkFollowedBy requires that, in every version, each step that matches first is followed by one that matches then.
 func checkFollowedBy(t *testing.T, all []procedure, first, then string) {
@@ -89,7 +92,16 @@ func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 // Files that root writes must be handed to the service user before the service needs them.
 func TestPackProcedures_EnrollmentAsRootRestoresOwnership(t *testing.T) {
 	t.Parallel()
-	checkFollowedBy(t, packProcedures(t), `\$ .*ziti router enroll`, `\$ .*chown .*/var/lib/ziti-router`)
+	enrolls, seen := regexp.MustCompile(`\$ .*ziti router enroll`), 0
+	for _, p := range packProcedures(t) {
+		if i := indexStep(p.steps, enrolls); i >= 0 {
+			seen++
+			checkText(t, p.id+stepsText(p.steps[i:]), `env -C /var/lib/ziti-router ziti router enroll.*chown .*/var/lib/ziti-router`, "")
+		}
+	}
+	if seen < 5 {
+		t.Errorf("only %d procedures enroll a router", seen)
+	}
 }
 
 // The packages, images and charts act on an empty data directory at startup.
@@ -97,7 +109,6 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 	t.Parallel()
 	move := regexp.MustCompile(`\$ .*mv .*raft\.db`)
 	start := regexp.MustCompile(`\$ .*systemctl (start|enable --now) ziti-controller`)
-	agent := regexp.MustCompile(`\$ .*ziti agent (cluster|controller)`)
 	resets := 0
 	for _, p := range packProcedures(t) {
 		for _, version := range releaseSeries {
@@ -124,15 +135,47 @@ func TestPackProcedures_ResetAccountsForStartup(t *testing.T) {
 				need(steps[:started], `\$ docker .*ZITI_PWD.*docker compose up`)
 				continue
 			}
-			need(steps[:started], "ExecStartPre=")
+			need(steps[:started], `entrypoint.bash check. && sudo systemctl edit`)
 			need(steps[:started], `\$ docker .*ZITI_BOOTSTRAP_DATABASE.*docker compose up`)
-			if first := indexStep(steps[started:], agent); first >= 0 {
-				need(steps[started:started+first], `\$ sudo nsenter`)
-			}
 		}
 	}
 	if resets < 50 {
 		t.Errorf("only %d resets", resets)
+	}
+}
+
+// The agent's socket has mode 0700, and each start of the 1.x package puts it in a new private /tmp.
+func TestPackCommands_AgentIsReachedInPackage(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	in, _ := pack.InstallationDetector().ByID("package")
+	for _, c := range packCommands(t, pack, plainValues) {
+		if !matchesPattern(`@(cluster|controller) `, c.step.Script) {
+			continue
+		}
+		const entered = `sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount --`
+		for version, prefix := range map[string]string{"": entered, "v1.6.20": entered, "v2.0.3": "sudo"} {
+			command, _ := in.Command(c.step.Script, version)
+			if strings.Count(oneLine(command), prefix+" ziti agent c") != strings.Count(c.command, "--app-type controller") {
+				t.Errorf("%s, %q: %s", c.ruleID, version, command)
+			}
+		}
+	}
+}
+
+func TestPackProcedures_RecipesHaveShortLines(t *testing.T) {
+	t.Parallel()
+	description := regexp.MustCompile(`:\?[^}]*`) // the views move it into the instruction
+	for _, r := range builtInPack(t).Recipes() {
+		for installation := range linePrefixes {
+			for _, st := range slices.Concat(recipeBranch(t, r.ID, "", installation), recipeBranch(t, r.ID, "v1.1.15", installation)) {
+				for line := range strings.SplitSeq(description.ReplaceAllString(st.Command, ":?"), "\n") {
+					if len(line) > 160 {
+						t.Errorf("%s: %d characters: %s", r.ID, len(line), line)
+					}
+				}
+			}
+		}
 	}
 }
 
@@ -157,7 +200,7 @@ func TestPackCommands_AgentSelectsTheController(t *testing.T) {
 func TestPackCommands_StackDumpIsOfTheController(t *testing.T) {
 	t.Parallel()
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
-		if strings.HasPrefix(c.command, "ziti agent stack") && strings.Contains(c.step.Do+c.command, "router") {
+		if strings.Contains(c.command, "ziti agent stack") && strings.Contains(c.step.Do+c.command, "router") {
 			t.Errorf("%s: %q has the command %s", c.ruleID, c.step.Do, c.command)
 		}
 	}
@@ -172,7 +215,7 @@ func TestPackProcedures_KeepTheirPurposeInEveryVersion(t *testing.T) {
 		"recipe-restore-cluster":        restores,
 		"recipe-restore-alone":          restores,
 		"recipe-recover-without-quorum": `\$ .*(restore-from-db|init-from-db|cluster recover)`,
-		"recipe-rejoin-node":            `\$ ziti agent cluster add`,
+		"recipe-rejoin-node":            `\$ sudo ziti agent cluster add`,
 		"recipe-enrol-router":           `\$ .*ziti router enroll`,
 		"recipe-controller-certificate": `\$ sudo ziti pki create client`,
 		"recipe-change-ca":              `\$ .*ziti pki create intermediate`,
@@ -219,7 +262,7 @@ func TestPackProcedures_KeepEssentialCommandsInContainers(t *testing.T) {
 	for id, essential := range map[string][]string{
 		"recipe-rejoin-node":   {`cluster remove`, `stop|replicas=0`, `mv .*raft\.db`, `start|replicas=1`, `cluster add`},
 		"recipe-restore-alone": restore,
-		"recipe-enrol-router":  {`ziti router enroll`, `restart`},
+		"recipe-enrol-router":  {`cp .* && .*ziti router enroll.* && .*restart`},
 	} {
 		for name, tool := range map[string]string{"compose": "docker", "kubernetes": "kubectl"} {
 			for _, version := range []string{"v1.1.15", "v1.6.20", "v2.0.3"} {

@@ -204,7 +204,7 @@ var (
 	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "diff", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "id", "last", "ldd", "ls", "namei", "nc -vz",
 		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
 		"route print", "ziti-edge-tunnel dump", "ziti-edge-tunnel tunnel_status", "ziti agent cluster list", "ziti agent stack", "ziti edge list", "ziti edge login", "ziti edge policy-advisor",
-		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "ziti version", "zlog --after", "zlog -o", "zlog dial", "zlog explain", "zlog rules show", "zlog set", ":", "true"}
+		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "ziti version", "zlog --after", "zlog -o", "zlog --verbose", "zlog compare", "zlog logs/", "zlog new-logs/", "zlog dial", "zlog explain", "zlog rules show", "zlog set", ":", "true"}
 	destructivePrefixes = []string{"docker volume rm", "kubectl delete", "mv", "rm", "systemctl disable", "systemctl restart", "systemctl stop", "timedatectl set-ntp", "truncate", "ziti agent cluster init",
 		"ziti agent cluster remove", "ziti agent cluster restore-from-db", "ziti agent cluster transfer-leadership", "ziti agent controller init",
 		"ziti edge delete", "ziti edge re-enroll", "ziti fabric delete", "ziti ops cluster recover", "ziti router enroll"}
@@ -246,7 +246,7 @@ func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
 		}
 		steps := pack.Steps(d.Remedy.Get(), plainValues, rules.LineContext{})
 		first := slices.IndexFunc(steps, func(s diagnosis.Step) bool { return s.Command != "" })
-		if first >= 0 && strings.HasPrefix(steps[first].Command, "ziti ") {
+		if first >= 0 && matchesPattern(`^(sudo )?ziti `, steps[first].Command) {
 			t.Errorf("%s begins with %s", id, steps[first].Command)
 		}
 	}

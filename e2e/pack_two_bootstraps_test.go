@@ -128,28 +128,30 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(c.ending != member, c.reset, "has stopped", in.start)
 	step(true, c.keep, "", in.agent+" controller snapshot-db")
 	step(true, c.reset, "", in.agent+" controller snapshot-db")
-	step(true, "", c.keep, `ziti edge login 127\.[\d.]+\.1:.* -j > first-\$type.json`)
-	step(true, "", c.reset, `ziti edge login 127\.[\d.]+\.2:.* -j > second-\$type.json`)
-	step(true, "", c.writes, ` && jq .* first-\*.json second-\*.json$`)
-	step(true, "", "^Choose .* keep only "+c.keep+"'s. To keep .* instead, stop here", "^$")
+	step(true, "", "compare their data", `^ziti edge login 127\.[\d.]+\.1:\S+ -i `+c.keep+
+		` && ziti edge login 127\.[\d.]+\.2:\S+ -i `+c.reset+` && zlog compare `+c.keep+" "+c.reset+"$")
+	step(true, "", c.writes, "^$")
+	step(true, "", "^To keep "+c.keep+"'s data, continue", "^$")
+	step(true, "", "^To keep "+c.reset+"'s data, stop here", "^zlog rules show recipe-(restore-alone|fresh-data)")
 	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")
 	step(c.ending == member, c.keep, "", in.agent+" cluster remove "+c.reset+" ")
 	step(true, c.reset, "", in.stop)
 	step(true, c.reset, "", in.move)
-	step(old, c.reset, "`raft.minClusterSize` to 99", "sed |edit configmap")
-	step(in.name != "cri", c.reset, "`db:`", `sed .*\^db:`)
-	step(before2 && in.prefix == "", c.reset, "", "ExecStartPre=")
+	step(old, c.reset, "`raft.minClusterSize` to 99", "sed |(sudoedit|edit configmap) .*grep ")
+	step(in.name != "cri", c.reset, "`db:`", `(sed|sudoedit .*grep) .*\^db:`)
+	step(before2 && in.prefix == "", c.reset, "ExecStartPre=", "grep 'entrypoint.bash check' && sudo systemctl edit")
 	step(before2 && in.name == "compose", c.reset, "", "ZITI_BOOTSTRAP_DATABASE.* up --no-start NODE$")
 	step(!before2 && in.name == "compose", c.reset, "", "ZITI_PWD.* up --no-start NODE$")
 	step(true, c.reset, "uninitialized", in.start)
 	step(rejoins, c.reset, "no voters", in.agent+" cluster list")
 	step(rejoins, c.keep, "", add+" --voter=false")
-	step(true, c.keep, "connected", in.agent+" cluster list")
+	step(rejoins, c.keep, "CONNECTED", in.agent+" cluster list")
 	step(old, c.keep, "", " cluster remove "+c.reset+" .*&& .* cluster add "+regexp.QuoteMeta(c.address)+" --app-type")
 	step(rejoins && !old, c.keep, "", add+" --app-type")
-	step(old, c.reset, "`raft.minClusterSize` back", "sed |edit configmap")
+	step(old, c.reset, "`raft.minClusterSize` back", "sed |(sudoedit|edit configmap) .*grep ")
+	step(true, "", "^Repeat the changes .*Re-enroll", "^$")
 	step(true, "", "exactly one controller", "^$")
-	step(true, "", "", `zlog --after before.json after/$`)
+	step(true, "", "", `^zlog new-logs/ --after `)
 	return steps
 }
 
@@ -166,9 +168,12 @@ func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 				}
 				for i, st := range got[:min(len(got), len(want))] {
 					host, _, _ := strings.Cut(st.Machine, ", ")
-					command := variableCheck.ReplaceAllString(st.Command, "")
-					if w := want[i]; host != w.host || !matchesPattern(w.do, st.Do) || !matchesPattern(w.command, command) {
+					command := variableCheck.ReplaceAllString(oneLine(st.Command), "")
+					if w := want[i]; host != w.host || !matchesPattern(w.do, st.Do+st.Write+st.Expect) || !matchesPattern(w.command, command) {
 						t.Fatalf("step %d is %+v, want %+v", i+1, st, w)
+					}
+					if strings.HasPrefix(command, "zlog rules show") { // it leaves this procedure
+						continue
 					}
 					if strings.HasSuffix(st.Do, ":") || st.Versions != "" || matchesPattern(in.foreign, command) ||
 						st.Danger != "" && st.Command == "" || matchesPattern(`--voter|cluster\.dataDir`, st.Do+st.Danger) {

@@ -598,7 +598,8 @@ recipes:
         versions: '>=1.4 <2.0.3'
       - do: Restore the backup. The command does nothing unless the controller runs OpenZiti 2.0.2.
         command: |-
-          @running-version | grep -w v2.0.2 &&
+          @running-version |
+            grep -w v2.0.2 &&
           @cluster restore-from-db {datadir,node.datadir|the dataDir path}/restore.db --timeout 2m
         run-on: '{node|the first controller}'
         warning: changes since the backup will be lost. Do not initialize the controller first.
