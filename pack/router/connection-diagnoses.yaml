@@ -60,6 +60,7 @@ diagnoses:
         check: the issuer of the certificate that arrives is not your CA.
         if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id]}
       - {id: router-missing, if: {text: [unknown/unenrolled router, no router with id, router with id … not found]}}
+      - {id: router-on-record, if: {text: [fingerprint mismatch, enrollment incomplete, unknown authority]}}
     remedy:
       - check: Check the issuer of the certificate that arrives.
         command: '@inspect-certificate {.host} {.port}'
@@ -71,25 +72,23 @@ diagnoses:
         for: [resolved, not rejected-by-controller]
       - check: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti fabric list routers 'limit none'
-      - repair: >-
-          If the router exists with no fingerprint or a different one, or does not trust the controllers' CA,
-          re-enroll it, which also refreshes its CA bundle:
-        warning: this invalidates the router's current certificate.
-        risky: true
-        for: not router-missing
-      - recipe: recipe-enrol-router
-        with: {router: '{unknown.router}'}
-        risky: true
-        for: not router-missing
-      - repair: >-
-          If the router was deleted by mistake, recreate it with its `-t` and `-a` options, enroll it and update its
-          policies.
-        command: ziti edge create edge-router "${ROUTER_NAME:?the router name}" -o router.jwt
-        for: router-missing
-      - repair: If the router does not belong to this network, stop it.
+        expect: no row if it was deleted.
+      - case: the router does not belong to this network
+        repair: Stop it.
         command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
+      - case: the router exists with no fingerprint or a different one, or does not trust the controllers' CA
+        repair: Re-enroll it, which also refreshes its CA bundle.
+        recipe: recipe-enrol-router
+        with: {router: '{unknown.router}'}
+        warning: this invalidates the router's current certificate.
+        risky: true
+        for: not router-missing
+      - case: the router was deleted by mistake
+        repair: Recreate the router and enroll it.
+        recipe: recipe-recreate-router
+        for: not router-on-record
     confirm:
       - command: ziti fabric list routers 'limit none'
         expect: the router's ID is missing, or `-j` shows a different fingerprint

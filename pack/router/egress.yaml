@@ -205,7 +205,7 @@ signatures:
         check: review `LimitNOFILE` for the router's service.
         if: {text: [too many open files]}
     steps:
-      - prevent: Raise `LimitNOFILE` under `[Service]` (65535 in the package), and restart the router.
+      - repair: Raise `LimitNOFILE` under `[Service]` (65535 in the package), and restart the router.
         command: 'sudo systemctl edit ziti-router && @restart ziti-router'
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
