@@ -18,8 +18,20 @@ diagnoses:
     remedy:
       - investigate: Review the posture check's requirements.
         command: ziti edge list posture-checks 'name="{dial.check|the name}"'
-      - repair: Bring the device into compliance, or update the check to allow its current state.
+        expect: the values that the device must report.
+        if: {known: dial.check}
+      - investigate: Find the posture checks of the service's Dial policy, and review their requirements.
+        command: |-
+          ziti edge list service service-policies {dial.service|the service}
+          ziti edge list posture-checks 'limit none'
+        expect: the values that the device must report.
+        if: {unknown: dial.check}
+      - case: the requirement is intended
+        repair: Bring the device into compliance.
+      - case: otherwise
+        repair: Update the check to allow the device's current state.
         warning: a relaxed check applies to every policy that uses it.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list posture-checks 'true limit none'
         expect: the client's value is not among the allowed values
@@ -52,6 +64,7 @@ diagnoses:
         run-on: the client
       - prevent: If MFA prompts are too frequent, review the posture check's timeout.
         command: ziti edge list posture-checks 'true limit none'
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list posture-checks 'true limit none'
         expect: a posture check of type MFA
@@ -77,11 +90,16 @@ diagnoses:
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
+        expect: '`Dial: N`. If the service is not found, it was deleted or its name is misspelled.'
         for: no-service-policy
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
-        command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+        command: |-
+          ziti edge create service-policy {dial.service}-dial Dial \
+            --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
+        for: no-service-policy
         risky: true
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -110,13 +128,13 @@ diagnoses:
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service} -q
+        expect: '`Dial: N`.'
         for: no-service-policy
-      - repair: >-
-          If the client needs the service, add the identity or one of its role attributes to a Dial policy for it,
-          keeping the policy's other roles.
-        command: ziti edge list service-policies 'true limit none'
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - repair: If the client needs the service, create a Dial policy.
+        command: |-
+          ziti edge create service-policy {policy|a name for the policy} Dial \
+            --identity-roles @{lack.client|the client identity} --service-roles @{lack.one|the service}
+        warning: this policy has no posture checks; add any that you require.
         risky: true
     confirm:
       - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}
@@ -141,13 +159,20 @@ diagnoses:
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
+        expect: '`Dial: N` if a policy is missing. The advisor ignores posture checks.'
         for: no-service-policy
-      - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
-        command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+      - case: 'it shows `Dial: N` and the client should have access'
+        repair: Create a Dial policy.
+        command: |-
+          ziti edge create service-policy {dial.service}-dial Dial \
+            --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
+        for: no-service-policy
         risky: true
-      - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
+      - case: 'the advisor shows `Dial: Y`'
+        repair: Bring the device into compliance with the policy's posture checks, which this command lists.
         command: ziti edge list posture-checks 'true limit none'
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -178,20 +203,38 @@ diagnoses:
       {dial.client|The client} was not connected to an edge router that it could use for {dial.services}.
       {dial.changed| }
     remedy:
-      - check: >-
-          List the edge routers of the identity and of the service. A dial needs an online router that is in both
-          lists.
-        command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
+      - check: List the edge routers of the identity and of the service.
+        command: |-
+          ziti edge list identity edge-routers {dial.client|the client identity} 'limit none'
+          ziti edge list service edge-routers {dial.service} 'limit none'
+        expect: an online router that is in both lists. A dial needs one.
         for: no-router-policy or router-offline
-      - repair: >-
-          If they have none in common, add one with an edge router policy or a service edge router policy. If the
-          common routers are offline, start them.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - case: the identity has none of the service's routers
+        repair: Create an edge router policy.
+        command: |-
+          ziti edge create edge-router-policy {dial.client|the client identity}-routers \
+            --identity-roles @{dial.client|the client identity} \
+            --edge-router-roles @{dial.router|the name of the edge router}
+        for: no-router-policy
         risky: true
-      - check: If a common router is online, test its advertised edge address. A timeout points to a firewall.
+      - case: the service has no routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {dial.service}-routers \
+            --service-roles @{dial.service} --edge-router-roles @{dial.router|the name of the edge router}
+        for: no-router-policy
+        risky: true
+      - case: the common routers are offline
+        repair: Start the router, or restore its connection to the controller.
+        command: '@start ziti-router'
+        run-on: each of those routers
+        for: router-offline
+      - case: a common router is online
+        check: Test its advertised edge address.
         command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
+        expect: a successful connection. Otherwise, correct that address or the firewall.
         run-on: the client
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: no common routers, or none that are online
@@ -227,20 +270,36 @@ diagnoses:
     remedy:
       - check: Run the policy advisor to find any missing policy.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service} -q
+        expect: '`Dial: Y` and at least one common router. A session needs both.'
         for: no-service-policy or no-router-policy or router-offline
-      - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
-        command: ziti edge create service-policy {dial.service}-dial Dial --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
+      - case: 'it shows `Dial: N` and the client should have access'
+        repair: Create a Dial policy.
+        command: |-
+          ziti edge create service-policy {dial.service}-dial Dial \
+            --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
         warning: this policy has no posture checks; add any that you require.
-        risky: true
         for: not no-common-router
-      - repair: >-
-          If it shows no common router, allow one in an edge router policy of the identity and in a service edge router
-          policy of the service.
         risky: true
-        for: no-common-router
-      - check: "If it shows `Dial: Y`, compare the policy's posture checks with the client's device."
+      - case: the identity has no edge routers
+        repair: Create an edge router policy.
+        command: |-
+          ziti edge create edge-router-policy {dial.client|the client identity}-routers \
+            --identity-roles @{dial.client|the client identity} \
+            --edge-router-roles @{dial.router|the name of the edge router}
+        for: no-router-policy
+        risky: true
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {dial.service}-routers \
+            --service-roles @{dial.service} --edge-router-roles @{dial.router|the name of the edge router}
+        for: no-router-policy
+        risky: true
+      - case: the advisor shows OKAY
+        repair: Bring the device into compliance with the policy's posture checks, which this command lists.
         command: ziti edge list posture-checks 'true limit none'
         for: not no-common-router
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
@@ -269,15 +328,21 @@ diagnoses:
     resolved-summary: "{dial.client|The client} had no fully authenticated API session. {dial.changed| }"
     cause: Without an API session, a client cannot dial any service.
     remedy:
-      - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
-        command: ziti edge list identities 'name="{dial.client|the name}"'
-      - repair: >-
-          If it should have access, enable it or, if it is missing, create it again with its role attributes and
-          enroll the tunneler with the new token.
+      - check: Check whether the identity exists and is enabled.
+        command: ziti edge list identities 'name="{dial.client|the name}"' -j
+        expect: one identity, with `disabled` false.
+      - case: it is disabled and should have access
+        repair: Enable it in the console, or wait until its `disabledUntil` time.
         risky: true
-      - check: >-
-          If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
-          the rejection in the controller's.
+      - case: it was deleted by mistake
+        repair: Create it again, and enroll the tunneler with new.jwt.
+        command: ziti edge create identity {dial.client|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: otherwise
+        check: >-
+          Look for a certificate or connection error in the tunneler's log, and for the reason of the rejection in the
+          controller's.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list identities 'true limit none'
         expect: the identity is missing or disabled
@@ -308,6 +373,7 @@ diagnoses:
         warning: restarting drops the client's connections.
       - check: If dials still fail, check whether the client has lost its Dial access.
         command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
+        expect: '`Dial: Y` and a common router. Otherwise, restore the policy that the advisor names.'
         for: no-service-policy or no-router-policy
     confirm:
       - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
@@ -335,21 +401,30 @@ diagnoses:
       The router must be in both an edge router policy for the identity and a service edge router policy for the
       service.
     remedy:
-      - check: >-
-          List the edge routers of the identity and of the service. A dial needs an online router that is in both
-          lists.
-        command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service}
+      - check: List the edge routers of the identity and of the service.
+        command: |-
+          ziti edge list identity edge-routers {dial.client|the client identity} 'limit none'
+          ziti edge list service edge-routers {dial.service} 'limit none'
+        expect: an online router that is in both lists. A dial needs one.
         for: no-router-policy
-      - repair: If the identity is missing the router, create an edge router policy.
-        command: ziti edge create edge-router-policy {dial.client|the client identity}-routers --identity-roles @{dial.client|the client identity} --edge-router-roles @{dial.router|the name of the edge router}
+      - case: the identity is missing the router
+        repair: Create an edge router policy.
+        command: |-
+          ziti edge create edge-router-policy {dial.client|the client identity}-routers \
+            --identity-roles @{dial.client|the client identity} \
+            --edge-router-roles @{dial.router|the name of the edge router}
         risky: true
-      - repair: If the service is missing the router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {dial.service}-routers --service-roles @{dial.service} --edge-router-roles @{dial.router|the name of the edge router}
+      - case: the service is missing the router
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {dial.service}-routers \
+            --service-roles @{dial.service} --edge-router-roles @{dial.router|the name of the edge router}
         risky: true
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - investigate: Find out who changed an edge router policy, a service edge router policy or a role attribute.
         for: resolved
     confirm:
-      - command: ziti edge list identity edge-routers {dial.client|the client identity}; ziti edge list service edge-routers {dial.service|the service}
+      - command: ziti edge list identity edge-routers {dial.client|the client identity} 'limit none'; ziti edge list service edge-routers {dial.service|the service} 'limit none'
         expect: the router is missing from one of the lists
     alternatives:
       - cause: The client's session predates a policy change.
@@ -372,11 +447,17 @@ diagnoses:
     cause: A tunneler gives such a connection to only one service, so these dials were probably meant for {dial.other}.
     remedy:
       - check: Compare the intercept configs of {dial.service} and {dial.other}.
-        command: ziti edge list configs 'limit none' -j
-      - repair: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
+        command: |-
+          ziti edge list service configs {dial.service} -j
+          ziti edge list service configs {dial.other} -j
+        expect: the same `addresses` and `portRanges` in both.
+      - case: the connections are meant for {dial.other}
+        repair: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
         warning: if both services share one config, create a new one. An edit would change both.
-      - check: If {dial.service} is the intended service, check that an identity hosts it.
+      - case: otherwise
+        check: Check that an identity may host {dial.service}.
         command: ziti edge policy-advisor services {dial.service} -q
+        expect: '`Bind: Y` for an identity whose tunneler is running.'
     confirm:
       - command: ziti edge list configs 'limit none' -j
         expect: the same addresses and port ranges as in the intercept config of the other service
@@ -397,11 +478,20 @@ diagnoses:
       {dial.client|The client} has an intercept for {dial.service} but logged no dials to it, although other clients
       reach it.
     remedy:
-      - check: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
+      - check: Read the service's intercept config.
+        command: ziti edge list service configs {dial.service|the service} -j
+        expect: the hostname and port that the application uses, in `addresses` and `portRanges`.
+      - check: Look up that hostname.
         command: '@resolve {dial.name|the hostname being dialed}'
+        expect: a tunneler address, usually starting with 100.64.
         run-on: the client
-      - check: Compare the hostname and port with the service's intercept config. Add `-j` to see it.
-        command: ziti edge list configs 'limit none'
+      - case: the application uses another name or port
+        repair: Correct the application, or add them to the intercept config.
+      - case: the name resolves elsewhere or not at all
+        repair: >-
+          Make the client use the tunneler's DNS server. A hosts file, another VPN or a browser's secure DNS can bypass
+          it.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: '@resolve {dial.name|the hostname being dialed}'
         expect: no address starting with 100.64 on the client

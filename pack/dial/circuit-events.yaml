@@ -82,17 +82,33 @@ signatures:
       No identity or router is hosting the service. The hosting tunneler may be stopped, disconnected from its edge
       router or missing a Bind policy. If the event has an `instance_id`, only terminators with that identity count.
     steps:
-      - check: Check that ziti-edge-tunnel is running.
-        command: '@status ziti-edge-tunnel'
+      - check: Check who may host the service.
+        command: ziti edge policy-advisor services {service-id|the service} -q
+        expect: 'OKAY and `Bind: Y` for the hosting identity.'
+        for: no-service-policy or no-router-policy or router-offline
+      - case: the hosting tunneler has stopped
+        repair: Start the tunneler.
+        command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler
         for: stopped
-      - check: Check that its identity has Bind access.
-        command: ziti edge policy-advisor services {service-id|the service} -q
-        for: no-service-policy or no-router-policy or router-offline
-      - repair: 'If the identity that should host the service is not listed or shows `Bind: N`, create a Bind policy.'
-        command: ziti edge create service-policy {policy|a name for the policy} Bind --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
+      - case: 'the identity that should host the service is not listed or shows `Bind: N`'
+        repair: Create a Bind policy.
+        command: |-
+          ziti edge create service-policy {policy|a name for the policy} Bind \
+            --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
         warning: verify the identity first, because it will receive the service's traffic.
+        for: no-service-policy
         risky: true
+      - case: the service has no host config
+        repair: Add a host config.
+        command: zlog rules show recipe-add-host-config
+        for: no-host-config
+      - case: the advisor reports an error about routers
+        recipe: recipe-give-output-back
+        for: no-router-policy or router-offline
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list service terminators {service-id|the service}
+        expect: at least one row.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -112,9 +128,10 @@ signatures:
     steps:
       - check: List the service's terminators to find its routers.
         command: ziti edge list service terminators {service-id|the service}
-      - check: Check which routers are online.
-        command: ziti fabric list routers 'true limit none'
       - repair: Start the offline routers, or restore their connection to the controller.
+      - confirm: Confirm that those routers are back.
+        command: ziti fabric list routers 'true limit none'
+        expect: true under Online for each.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_ONLINE_TERMINATORS"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -141,9 +158,13 @@ signatures:
     steps:
       - check: List the links between routers.
         command: ziti fabric list links 'true limit none'
-      - repair: If a link is missing, make one router's link listener reachable from the other.
-      - check: If the links exist, check that each intermediate router is online and allows traversal.
+        expect: a chain of links from the client's router to the terminator's.
+      - case: a link is missing
+        repair: Make one router's link listener reachable from the other.
+      - case: the links exist
+        check: Check that each intermediate router is online and allows traversal.
         command: ziti fabric list routers 'true limit none'
+        expect: true under Online, and false under No Traversal.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_PATH"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -273,8 +294,9 @@ signatures:
     steps:
       - check: Check that the service has another terminator.
         command: ziti edge list service terminators {service-id|the service}
-      - check: If not, check that ziti-edge-tunnel is running.
-        command: '@status ziti-edge-tunnel'
+        expect: at least one row.
+      - repair: If there is none and the tunneler has stopped, start it.
+        command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_INVALID_TERMINATOR"}']
@@ -322,6 +344,7 @@ signatures:
         run-on: the terminating router
       - check: Find the backend address in the host config, and test it from the hosting side.
         command: ziti edge list service configs {service-id|the service} -j
+      - repair: If the server does not respond, start it, or correct its address or the firewall in front of it.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DIAL_TIMED_OUT"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']

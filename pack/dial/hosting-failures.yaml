@@ -16,6 +16,21 @@ recipes:
       - do: Run the policy advisor to find any missing policies.
         command: ziti edge policy-advisor identities {client|the client identity} {service|the service}
 
+  - id: recipe-add-host-config
+    title: Add a host config to a service
+    purpose: repair
+    summary: Tell the hosting tunneler which backend server to connect to.
+    steps:
+      - do: Save the backend server's address, as the hosting tunneler reaches it, in host.json.
+        write: |
+          { "protocol": "tcp", "address": "<server>", "port": <port> }
+      - do: Create the config and attach it to the service.
+        command: |-
+          ziti edge create config {service|the service}-host host.v1 -f host.json &&
+          ziti edge update service {service|the service} \
+            --configs {service|the service}-host,"${CONFIGS:?its current configs, separated by commas}"
+        warning: an update replaces the list of configs, so clients lose any that you leave out.
+
 diagnoses:
   - id: dial-host-stopped
     title: 'Service has no terminators: its hosting tunneler is stopped'
@@ -37,7 +52,8 @@ diagnoses:
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
       - confirm: Confirm that the service has a terminator again.
-        command: ziti edge list terminators 'service.name="{dial.service|the service}" or service="{dial.service|the service}"'
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
       - investigate: Find out who or what stopped the tunneler.
         command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
         run-on: '{dial.host|the hosting tunneler}'
@@ -73,10 +89,15 @@ diagnoses:
       - repair: >-
           If {dial.host|this identity} is meant to host the service, create a Bind policy. Hosting starts within
           seconds.
-        command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        command: |-
+          ziti edge create service-policy {dial.service}-bind Bind \
+            --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: this identity will receive the service's traffic.
-        risky: true
         for: any
+        risky: true
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
       - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
@@ -105,22 +126,39 @@ diagnoses:
       - cause: >-
           The policies allow the service to be hosted, so its host is stopped, is not connected or has no host config.
     remedy:
-      - repair: If the hosting tunneler or application is not running, start it. If it is, it may need a restart.
+      - check: Check who may host {dial.service|the service}, and how.
+        command: |-
+          ziti edge policy-advisor services {dial.service} -q
+          ziti edge list service configs {dial.service}
+        expect: 'OKAY and `Bind: Y` for the hosting identity, and a host.v1 or host.v2 config.'
+        for: no-service-policy or no-router-policy or router-offline
+      - case: the hosting tunneler or application has stopped
+        repair: Start the process.
         command: '@start ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
         for: stopped
-      - check: Check that the hosting identity has Bind access and an online edge router.
-        command: ziti edge policy-advisor services {dial.service} -q
-        for: no-service-policy or no-router-policy or router-offline
-      - repair: 'If it is not listed or shows `Bind: N`, create a Bind policy.'
-        command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+      - case: 'the hosting identity is missing or shows `Bind: N`'
+        repair: Create a Bind policy.
+        command: |-
+          ziti edge create service-policy {dial.service}-bind Bind \
+            --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
+        for: no-service-policy
         risky: true
-      - check: Check that the service has a host config, which tunnelers require.
-        command: ziti edge list service configs {dial.service} -j
+      - case: a tunneler hosts it and `ziti edge list service configs` shows no host config
+        repair: Add a host config.
+        command: zlog rules show recipe-add-host-config
         for: no-host-config
+      - case: the advisor reports an error about routers
+        recipe: recipe-give-output-back
+        for: no-router-policy or router-offline
+      - case: otherwise
+        check: Look for a bind error in the log. If there is none, the tunneler may need a restart.
+        command: '@log-last ziti-edge-tunnel 200'
+        run-on: '{dial.host|the hosting tunneler}'
       - confirm: Confirm that the service has a terminator again.
-        command: ziti edge list terminators 'service.name="{dial.service|the service}" or service="{dial.service|the service}"'
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
       - investigate: Find out why the hosting tunneler had no terminator.
         command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
         run-on: '{dial.host|the hosting tunneler}'
@@ -153,18 +191,36 @@ diagnoses:
       - check: >-
           Compare how {dial.host|the hosting tunneler} resolves and reaches the server with a host whose dials succeed.
         command: '@resolve {backend-host,dial.server.host|the server name}'
+        expect: the same address on both. If so, a firewall rejects only this host.
         run-on: '{dial.host|the hosting tunneler}'
         for: others-succeed
-      - repair: >-
-          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, correct
-          the address in the service's host config.
+      - repair: Correct the DNS entry or the firewall rule that differs for {dial.host|the hosting tunneler}.
+        for: others-succeed
+      - check: Check whether anything listens at {dial.server|the service's backend address}.
+        command: '@show-ports'
+        expect: that port, on an address that {dial.host|the hosting tunneler} can reach.
+        run-on: the backend server
         for: not others-succeed
-      - confirm: Confirm that it accepts connections.
+      - case: the server is not running
+        repair: Start the server at {dial.server|the service's backend address}.
+        for: not others-succeed
+      - case: it listens on another address or port
+        repair: Correct its address in the service's host config, which this command shows.
+        command: ziti edge list service configs {dial.service|the service} -j
+        for: not others-succeed
+      - case: it listens there
+        repair: >-
+          Correct the firewall rule that rejects the port. A tunneler in a container cannot reach its host as localhost.
+        for: not others-succeed
+      - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
+        expect: a successful connection.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
           Find out from its own log whether the server at {dial.server|the service's backend address} was listening.
         for: resolved
+      - prevent: Have the server restart automatically, and monitor its port.
+        for: [resolved, not others-succeed]
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
         expect: connection refused from the hosting side
@@ -193,9 +249,16 @@ diagnoses:
     remedy:
       - check: Look up the name as the hosting tunneler would.
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
+        expect: no address while the fault lasts.
         run-on: '{dial.host|the hosting tunneler}'
-      - repair: If that fails, restore the DNS record or the resolver, or correct the name in the service's host config.
-      - repair: If it resolves and dials still fail, upgrade the tunneler or use the IP address in the host config.
+      - case: the name is misspelled or outdated
+        repair: Correct it in the service's host config, which this command shows.
+        command: ziti edge list service configs {dial.service|the service} -j
+      - case: it is right but does not resolve
+        repair: Restore its DNS record or, if no name resolves there, the resolver.
+      - case: it resolves and dials still fail
+        repair: Upgrade the tunneler or use the IP address in the host config.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - investigate: >-
           Find out what changed in the DNS record of {backend-host,dial.server.host,dial.server|the server}, or in the
           resolver of {dial.host|the hosting tunneler}.
@@ -225,18 +288,29 @@ diagnoses:
       The overlay delivered dials to {dial.services}, but {dial.server|the backend server} did not respond.
       {dial.changed| }
     remedy:
-      - check: Check that the server at {dial.server|the service's backend address} is up, and start it if it is not.
-        for: server-down
       - check: >-
-          If the server is up, look for a firewall rule that drops connections from {dial.host|the hosting tunneler}.
-      - repair: If there is one, allow those connections.
-        risky: true
-      - confirm: Confirm that it accepts connections.
+          Check that the host at {dial.server|the service's backend address} is up, and test the port from its own
+          network.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
+        expect: a successful connection if only the path from {dial.host|the hosting tunneler} is blocked.
+      - case: the server or its host is down
+        repair: Start the server at {dial.server|the service's backend address}.
+        for: server-down
+      - case: the server has moved
+        repair: Correct its address in the service's host config, which this command shows.
+        command: ziti edge list service configs {dial.service|the service} -j
+        for: not others-succeed
+      - case: otherwise
+        repair: >-
+          Allow connections from {dial.host|the hosting tunneler} in the firewalls on the path, or restore the route.
+        risky: true
+      - confirm: Confirm that the server accepts connections.
+        command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
+        expect: a successful connection.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
-          Find out whether the server at {dial.server|the service's backend address} was down, or a firewall in front of
-          it changed.
+          Find out whether the server at {dial.server|the service's backend address} was down, or a firewall or route in
+          front of it changed.
         for: resolved
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
@@ -267,14 +341,29 @@ diagnoses:
       The overlay delivered dials to {dial.services}, but the hosting side reported {dial.server|the backend server} as
       unreachable. {dial.changed| }
     remedy:
-      - check: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
-        for: server-down
-      - check: If the host is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the path.
-      - confirm: Confirm that it accepts connections.
+      - check: >-
+          Check that the host at {dial.server|the service's backend address} is up, and test the port from its own
+          network.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
+        expect: a successful connection if only the path from {dial.host|the hosting tunneler} is blocked.
+      - case: the server or its host is down
+        repair: Start the server at {dial.server|the service's backend address}.
+        for: server-down
+      - case: the server has moved
+        repair: Correct its address in the service's host config, which this command shows.
+        command: ziti edge list service configs {dial.service|the service} -j
+        for: not others-succeed
+      - case: otherwise
+        repair: >-
+          Allow connections from {dial.host|the hosting tunneler} in the firewalls on the path, or restore the route.
+        risky: true
+      - confirm: Confirm that the server accepts connections.
+        command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
+        expect: a successful connection.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
-          Find out whether the host at {dial.server|the service's backend address} was down, or the route to it changed.
+          Find out whether the server at {dial.server|the service's backend address} was down, or a firewall or route in
+          front of it changed.
         for: resolved
     confirm:
       - command: '@test-port {dial.server.host|the server} {dial.server.port|the port}'
@@ -305,14 +394,20 @@ diagnoses:
       {dial.egress|The terminating router}, through which {dial.service} is hosted, was not connected to the
       controller. {dial.changed| }
     remedy:
-      - repair: If the router is not running, start it.
+      - case: the router is not running
+        repair: Start the router.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
         for: stopped
-      - check: If the router is running, find out why it cannot connect, and restore its access to the control port.
+      - case: the router is running
+        check: Find out why it cannot connect, and restore its access to the control port.
         command: '@log-last ziti-router 50'
+        expect: a control channel error. A timeout points to a firewall.
         run-on: '{dial.egress|the terminating router}'
         for: not stopped
+      - confirm: Confirm that the router is back.
+        command: ziti edge list edge-routers 'limit none'
+        expect: true under Online for {dial.egress|that router}.
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the terminating router is offline
@@ -347,8 +442,8 @@ diagnoses:
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
       - confirm: Confirm that the service has a terminator again.
-        recipe: recipe-see-hosts
-        with: {service: '{dial.service}'}
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
       - investigate: Find out who or what stopped {dial.egress|the router}.
         for: resolved
       - prevent: Host each service through at least two routers.
@@ -381,16 +476,23 @@ diagnoses:
     remedy:
       - check: Check whether the router is online, and which address it advertises.
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
-      - repair: If the router is offline, start it.
+        expect: '`isOnline` true, and the address under `supportedProtocols`.'
+      - case: the router is offline
+        repair: Start the router.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
         for: stopped
-      - check: >-
-          If the router is online, test that address. A timeout points to a firewall. The tunneler reconnects
+      - case: the router is online
+        check: Test that address.
+        command: '@test-port {router-host|the advertised hostname} {router-port|its port}'
+        expect: >-
+          a successful connection. Otherwise, correct the firewall or the address. The tunneler reconnects
           automatically.
-        command: '@test-port "${ROUTER:?the advertised hostname}" "${PORT:?its port}"'
         run-on: '{dial.host|the hosting tunneler}'
       - prevent: Give the hosting identity access to at least two edge routers.
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: no terminators for the service
@@ -419,11 +521,16 @@ diagnoses:
     remedy:
       - check: Check whether the hosting tunneler logs these dials.
         command: '@log-last ziti-edge-tunnel 50'
+        expect: errors that name the backend server, unless the tunneler itself is hung.
         run-on: '{dial.host|the hosting tunneler}'
-      - repair: If it does, restore the backend server that it is connecting to.
-      - repair: If it does not, wake its host or restart it.
+      - case: it does
+        repair: Restore the backend server that it is connecting to.
+      - case: otherwise
+        repair: Wake the host, or restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
         run-on: '{dial.host|the hosting tunneler}'
         warning: restarting drops the connections to all services that it hosts.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
       - investigate: Find out what the hosting tunneler logged while the dials timed out.
         command: '@log-since ziti-edge-tunnel "{incident-start|the start time}"'
         run-on: '{dial.host|the hosting tunneler}'
@@ -453,14 +560,17 @@ diagnoses:
     remedy:
       - investigate: Read the reason in the hosting application's log.
         command: '@log-last ziti-edge-tunnel 50'
+        expect: a failed connection to the backend server, or a destination that is not allowed.
         run-on: '{dial.host|the hosting tunneler}'
         for: peer-error-unknown
-      - repair: If the destination is not allowed but should be, add it to the host config.
+      - case: the host cannot connect
+        repair: Start the backend server, or correct its address in the service's host config.
+        for: server-down
+      - case: the destination is not allowed but should be
+        repair: Add it to the host config.
         warning: every identity that can dial the service gains access to it.
         risky: true
-      - repair: >-
-          If the host cannot connect, start the backend server, or correct its address in the service's host config.
-        for: server-down
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: the terminator is listed
@@ -559,9 +669,11 @@ diagnoses:
       - check: List the service's terminators.
         recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - repair: If the stale terminator remains, delete it by its ID.
+      - repair: If the stale terminator remains, delete it.
+        command: ziti edge delete terminator "${TERMINATOR:?its ID}"
         warning: deleting a working terminator stops dials to its host.
         risky: true
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: a terminator whose hosting application is not running
@@ -585,15 +697,23 @@ diagnoses:
       {dial.host|The hosting tunneler} had no API session, so it could not host {dial.services}. {dial.changed| }
     cause: Without an API session, a tunneler cannot host any service.
     remedy:
-      - check: Check whether the identity exists and is enabled. Add `-j` to see `disabled`.
-        command: ziti edge list identities 'name="{dial.host|the name}"'
-      - repair: >-
-          If it should have access, enable it or, if it is missing, create it again with its role attributes and
-          enroll the tunneler with the new token.
+      - check: Check whether the identity exists and is enabled.
+        command: ziti edge list identities 'name="{dial.host|the name}"' -j
+        expect: one identity, with `disabled` false.
+      - case: it is disabled and should have access
+        repair: Enable it in the console, or wait until its `disabledUntil` time.
         risky: true
-      - check: >-
-          If it is in order, look for a certificate or connection error in the tunneler's log, and for the reason of
-          the rejection in the controller's.
+      - case: it was deleted by mistake
+        repair: Create it again, and enroll the tunneler with new.jwt.
+        command: ziti edge create identity {dial.host|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: otherwise
+        check: >-
+          Look for a certificate or connection error in the tunneler's log, and for the reason of the rejection in the
+          controller's.
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
     confirm:
       - command: ziti edge list identities 'true limit none'
         expect: the identity is missing or disabled
@@ -618,12 +738,16 @@ diagnoses:
     remedy:
       - check: List the instance IDs of the service, shown in the Identity column.
         command: ziti edge list terminators 'service.name="{dial.service}"'
+        expect: one row for each connected host.
         for: no-terminator
-      - repair: If the host that clients need is missing, start it.
-      - repair: >-
-          Otherwise, make `dialOptions.identity` match `listenOptions.identity` or `bindUsingEdgeIdentity`, or remove
-          both.
+      - case: the host that clients need is missing
+        repair: Start it.
+      - case: otherwise
+        repair: >-
+          Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or `bindUsingEdgeIdentity`
+          in the host config, or remove both.
         warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: terminators for the service, with other identities
@@ -651,13 +775,21 @@ diagnoses:
     labels:
       dial-service-seen: "{by} has access"
     remedy:
-      - check: Check that the `configs` of the service include one of type `host.v1`.
-        command: ziti edge list services 'name="{dial.service}"' -j
-      - repair: If it has none, create one and add it to the service, together with the service's other configs.
-        warning: an update replaces the list of configs, so clients lose any that you leave out.
-      - check: 'If it has one, check that the identity has `Bind: Y`.'
+      - check: List the service's configs.
+        command: ziti edge list service configs {dial.service}
+        expect: none of type `host.v1`.
+      - case: it has none
+        repair: Add a host config.
+        recipe: recipe-add-host-config
+        with: {service: '{dial.service}'}
+      - case: it has one
+        check: Check that the identity may host the service.
         command: ziti edge policy-advisor services {dial.service} -q
+        expect: '`Bind: Y`. Otherwise, it needs a Bind policy.'
         for: no-service-policy
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
     confirm:
       - command: ziti edge list configs 'true limit none'
         expect: none of the service's configs has the type host.v1
@@ -685,16 +817,24 @@ diagnoses:
     remedy:
       - check: Run the policy advisor to find the missing policy.
         command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
-        for: no-service-policy
-      - repair: 'If it shows `Bind: N`, create a Bind policy for the identity.'
-        command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        expect: '`Bind: N`, or no common routers.'
+        for: no-service-policy or no-router-policy
+      - case: 'it shows `Bind: N`'
+        repair: Create a Bind policy for the identity.
+        command: |-
+          ziti edge create service-policy {dial.service}-bind Bind \
+            --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
         warning: verify the identity first, because it will receive the service's traffic.
+        for: no-service-policy
         risky: true
-      - check: >-
-          If it shows no common routers, list those of the identity and of the service to find the missing router
-          policy.
-        command: ziti edge list identity edge-routers {dial.host|the hosting identity}; ziti edge list service edge-routers {dial.service}
+      - case: it shows no common routers
+        repair: Let zlog name the missing router policy.
+        command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service} | zlog
+        run-on: a host with the ziti CLI
         for: no-router-policy
+      - confirm: Confirm that the service has a terminator again.
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: at least one row.
       - {recipe: recipe-find-policy-change, for: resolved}
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}

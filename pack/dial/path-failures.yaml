@@ -18,14 +18,29 @@ diagnoses:
       {dial.changed| }
     cause: It knows of no link between the two, directly or through an online router that allows traversal.
     remedy:
-      - check: Check that one of the two routers advertises a link listener, in the Listeners column.
+      - check: Check the link listeners of the two routers.
         command: ziti fabric list routers 'true limit none'
-      - repair: >-
-          If one does, open that port to the other router in the firewalls or VPN, advertise a correct name from its
-          SANs, or add missing `link.dialers`.
-        risky: true
-      - repair: If neither does, add `link.listeners` to one and `link.dialers` to the other, and restart both.
+        expect: an address under Listeners for at least one of them.
+      - case: neither has one
+        repair: Add a listener to the config of one and a dialer to that of the other, and restart both.
+        write: |
+          link:
+            dialers:
+              - binding: transport
+            listeners:
+              - binding: transport
+                bind: tls:0.0.0.0:<port>
+                advertise: tls:<hostname>:<port>
         warning: restarting drops their connections. Advertise a name in the router's SANs, or it may not start.
+      - case: the other router cannot reach that address
+        repair: Open the port in the firewalls or VPN, or advertise a correct name from the listener's SANs.
+        risky: true
+      - case: otherwise
+        repair: Give the other router a `link.dialers` entry whose `groups` match the listener's, and restart it.
+        warning: restarting drops its connections.
+      - confirm: Confirm that the routers are linked.
+        command: ziti fabric list links 'limit none'
+        expect: a link between the two, with the status up.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers
@@ -56,14 +71,22 @@ diagnoses:
       {dial.changed| }
     remedy:
       - check: Test connectivity to the controller's control port.
-        command: '@test-port "${CTRL:?the hostname of a controller}" "${PORT:?its control port}"'
+        command: '@test-port {controller-host|the hostname of a controller} {control-port|its control port}'
+        expect: a successful connection.
         run-on: '{dial.router|the initiating router}'
-      - repair: If the test fails, start the controller or open that port in the firewall.
+      - case: the connection is refused
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+      - case: it times out
+        repair: Start the controller's host, or open that port in the firewall.
         risky: true
-      - repair: If the port is reachable and the router does not reconnect, restart it.
+      - case: the port is reachable and the router does not reconnect
+        repair: Restart it.
         command: '@restart ziti-router'
         run-on: '{dial.router|the initiating router}'
         warning: the restart drops connections through this router.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list edge-routers 'true limit none'
         expect: the initiating router is offline
@@ -89,10 +112,16 @@ diagnoses:
       A router did not confirm its route in time, or no longer had the link that the route used. {dial.changed| }
     remedy:
       - check: Check that the routers on the path are online and linked.
-        command: ziti fabric list routers 'true limit none'; ziti fabric list links 'true limit none'
-      - repair: Restore any router or link that is down.
-      - repair: If all are up, check the load of each router on the path, and restart any that is hung.
+        command: |-
+          ziti fabric list routers 'limit none'
+          ziti fabric list links 'limit none'
+        expect: true under Online for each router, and links with the status up.
+      - case: a router or link is down
+        repair: Start that router, or restore the network path to it.
+      - case: all are up
+        repair: Check the load of each router on the path, and restart any that is hung.
         warning: restarting drops all connections through that router.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: a router on the path is missing or offline
@@ -121,9 +150,11 @@ diagnoses:
     remedy:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - repair: >-
-          If a manually created terminator has a mistyped binding or an address that is not `<protocol>:<host>:<port>`,
-          replace it. Otherwise, correct the setting in the router's config that the error names.
+      - case: a manually created terminator has a mistyped binding or address
+        repair: Replace it. The address must be `<protocol>:<host>:<port>`.
+      - case: otherwise
+        repair: Correct the setting in the router's config that the error names.
+      - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list terminators 'true limit none'
         expect: an unknown binding or a malformed address
@@ -156,6 +187,9 @@ diagnoses:
       - prevent: >-
           Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
         versions: '<2.1'
+      - confirm: Confirm that the routers are linked.
+        command: ziti fabric list links 'limit none'
+        expect: a link between the two, with the status up.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the routers, although both have logged one
@@ -186,9 +220,15 @@ diagnoses:
       {link.since}. {link.cut| }
     remedy:
       - check: Measure packet loss between the routers for several minutes.
-        command: mtr --report -c 300 "${PEER:?the hostname of the other router}"
+        command: mtr --report -c 300 {peer-host|the hostname of the other router}
+        expect: no loss at the last hop.
         run-on: '{link.from|one of the routers}'
+      - case: packets are lost
+        repair: Have the network repaired from the hop where the loss begins.
+      - case: otherwise
+        repair: Raise the connection timeouts of firewalls, VPNs and load balancers on the path.
       - investigate: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
+        for: resolved
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: the link is currently up
@@ -220,15 +260,21 @@ diagnoses:
     remedy:
       - check: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
+        expect: a timeout or a refusal while the fault lasts.
         run-on: '{link.from|the dialing router}'
-      - repair: >-
-          If the test times out, open the port in the firewalls or VPN on the path. The link recovers within five
-          minutes, or an hour if the peer is marked unhealthy.
-        risky: true
-      - repair: If the connection is refused, start the router.
+      - case: the connection is refused
+        repair: Start the router.
         command: '@start ziti-router'
         run-on: '{link.to|the other router}'
         for: stopped
+      - case: the test times out
+        repair: >-
+          Open the port in the firewalls or VPN on the path. The link recovers within five minutes, or an hour if the
+          peer is marked unhealthy.
+        risky: true
+      - confirm: Confirm that the routers are linked.
+        command: ziti fabric list links 'limit none'
+        expect: a link between the two, with the status up.
     confirm:
       - command: ziti fabric list links 'true limit none'
         expect: no link between the two routers

@@ -19,12 +19,15 @@ network:
       summary: The policy advisor lists no identity with Bind access to {service}.
       steps:
         - repair: Create a Bind policy for the identity that should host {service}.
-          command: ziti edge create service-policy {service}-bind Bind --identity-roles @{host|the hosting identity} --service-roles @{service}
+          command: |-
+            ziti edge create service-policy {service}-bind Bind \
+              --identity-roles @{host|the hosting identity} --service-roles @{service}
           warning: verify the identity first, because it will receive the service's traffic.
-          risky: true
           for: no-service-policy
+          risky: true
         - confirm: Confirm that the service has a terminator.
           command: ziti edge list terminators 'service.name="{service}"'
+          expect: at least one row.
     - id: service-policy-missing
       claim: no policy allows {names} to {verb} {service}
       headline: No {access} policy allows {names} to {verb} {service}
@@ -45,7 +48,7 @@ network:
       summary: An identity without an edge router cannot dial or host any service.
       steps:
         - check: Choose an online router of {service|the service}.
-          command: ziti edge list service edge-routers {service|the service}
+          command: ziti edge list service edge-routers {service|the service} 'limit none'
           if: {unknown: router}
         - repair: Create an edge router policy.
           command: ziti edge create edge-router-policy {name}-routers --identity-roles {roles} --edge-router-roles @{router|the name of the router}
@@ -75,7 +78,7 @@ network:
         or a bind needs a router that is in both sets.
       steps:
         - check: Choose an online router of {name}.
-          command: ziti edge list identity edge-routers {name}
+          command: ziti edge list identity edge-routers {name} 'limit none'
           if: {unknown: router}
         - repair: Allow {service} on that router.
           command: ziti edge create service-edge-router-policy {service}-routers --service-roles @{service} --edge-router-roles @{router|the name of the router}
@@ -92,25 +95,39 @@ network:
     - id: allowed-routers-offline
       claim: the edge routers of {names|the identity} are offline
       headline: All edge routers that {names|the identity} can use for {service|the service} are offline
-      summary: None of them is connected to the controller, so changing a policy will not help.
+      summary: None of them is connected to the controller.
       steps:
         - check: Find the offline routers of {service|the service}.
-          command: ziti edge list service edge-routers {service|the service}
+          command: ziti edge list service edge-routers {service|the service} 'limit none'
+          expect: false under Online for each that {names|the identity} can use.
         - repair: Start the router. If it was running, its log shows why it cannot reach the controller.
-          command: '@start ziti-router; @log-last ziti-router 50'
+          command: |-
+            @start ziti-router
+            @log-last ziti-router 50
           run-on: each of those routers
+        - confirm: >-
+            Confirm that each identity has an online router. One with no routers at all also needs an edge router
+            policy.
+          command: ziti edge policy-advisor services {service|the service} -q
+          expect: OKAY in each row.
     - id: host-config-missing
       claim: '{service} has no host config'
       headline: Service {service} has no host config, so no tunneler hosts it
       summary: A tunneler hosts a service only if it has a `host.v1` or `host.v2` config. An SDK application needs none.
       steps:
-        - check: Look for the host config that {service} had, and create one if it is gone.
+        - check: Look for the host config that {service} had.
           command: ziti edge list configs 'limit none'
-        - repair: Attach it to the service.
+          expect: one of type host.v1 or host.v2, unless it was deleted.
+        - case: it exists
+          repair: Attach it to the service.
           command: ziti edge update service {service} --configs {configs|all configs of the service, separated by commas}
           warning: this replaces the service's list of configs, so include its intercept config.
+        - case: otherwise
+          repair: Create one.
+          command: zlog rules show recipe-add-host-config
         - confirm: Confirm that the service has a terminator.
           command: ziti edge list terminators 'service.name="{service}"'
+          expect: at least one row.
     - id: intercepted-port-not-allowed
       claim: the host config of {service} does not allow the dialed ports
       symptoms: [host-address-not-allowed, host-config-forbids-destination] # the rules that capture rejected-port
@@ -148,8 +165,10 @@ network:
       headline: The host of {service} with the instance ID {instance} is not connected
       summary: '{service} has terminators only for {names}.'
       steps:
-        - repair: Start the tunneler or application that binds as {instance}.
-        - repair: If no host has that ID, correct it in the client or in `dialOptions.identity` of the intercept config.
+        - case: a tunneler or application should bind as {instance}
+          repair: Start it.
+        - case: no host has that ID
+          repair: Correct it in the client or in `dialOptions.identity` of the intercept config.
         - confirm: Confirm that {instance} is listed.
           command: ziti edge list terminators 'service.name="{service}"'
     - id: terminator-missing
@@ -193,11 +212,15 @@ network:
       headline: Service {service} still has no usable terminator
       summary: The list shows a terminator for another service that failed, so retry that service.
       steps:
-        - repair: Start the tunneler or application that hosts {service}, if it is stopped.
-        - check: If it is running, check that its identity has Bind access and an online edge router.
+        - case: the tunneler or application that hosts {service} is stopped
+          repair: Start it.
+        - case: it is running
+          check: Check that its identity has Bind access and an online edge router.
           command: ziti edge policy-advisor services {service} -q
+          expect: 'OKAY and `Bind: Y` for that identity.'
         - confirm: Confirm that the service has a terminator.
           command: ziti edge list terminators 'service.name="{service}"'
+          expect: at least one row.
     - id: port-allowed-now
       claim: the host config of {service} allows the dialed ports
       symptoms: [dial-address-not-allowed]
@@ -207,7 +230,9 @@ network:
         - confirm: Retry a dial to {service}.
 
 recipes:
-  - id: recipe-give-output-back # added to the first step whose output would decide a cause
+  - id: recipe-give-output-back
     title: Give zlog the output of a check
+    purpose: check
     steps:
-      - do: zlog can read the output, if you save it with the prompts around it.
+      - do: Save those commands and their output in checks.txt, and let zlog find the cause.
+        command: zlog "${LOGS:?the path of these logs}" checks.txt

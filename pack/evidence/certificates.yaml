@@ -15,7 +15,7 @@ diagnoses:
     remedy:
       - check: "List the members to see which address currently holds the ID."
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
       - repair: >-
           Issue new client and server certificates for the other controller, setting MY_ID in this procedure to a new,
           unique ID.
@@ -67,7 +67,7 @@ diagnoses:
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
         risky: true
-      - repair: "Restart {f.node} to load the new certificate."
+      - repair: Unless that procedure restarted {f.node}, restart it to load the new certificate.
         warning: Restart one controller at a time, to preserve quorum.
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
@@ -102,6 +102,7 @@ diagnoses:
     remedy:
       - check: Check the clock.
         command: '@show-clock'
+        expect: the real time on both. If the clock of {f.node} is behind, correcting it is enough.
         run-on: '{f.node} and the host that issued the certificate'
       - repair: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate
@@ -168,14 +169,17 @@ diagnoses:
       TLS connections between them fail. Either the certificate was issued under a different root CA, or the file is
       missing an intermediate certificate.
     remedy:
-      - repair: "Set CERT to a copy of {f.file} and CA to the identity.ca path, and check which issuer is missing."
-        command: 'openssl verify -partial_chain -CAfile "${CA:?}" -untrusted "${CERT:?}" "$CERT"'
-        run-on: "{f.verifier}"
-      - repair: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
+      - check: Set CERT to a copy of {f.file} and CA to the identity.ca path, and check which issuer is missing.
+        command: openssl verify -partial_chain -CAfile "${CA:?}" -untrusted "${CERT:?}" "$CERT"
+        expect: an error under the name of the certificate whose issuer is missing.
+        run-on: '{f.verifier}'
+      - case: it is an intermediate CA
+        repair: Append that certificate to {f.file} and restart {f.node}.
         warning: restarting drops the node's connections.
-      - repair: >-
-          If it is a different root, reissue the certificates under the network's root CA. If they already are, correct
-          the identity.ca bundle of {f.verifiers} instead.
+      - case: the certificates are already under the network's root CA
+        repair: Correct the identity.ca bundle of {f.verifiers}.
+      - case: otherwise
+        repair: Reissue the certificates under the network's root CA.
         command: zlog rules show recipe-change-ca
         warning: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
     confirm:
@@ -207,20 +211,23 @@ diagnoses:
       - {id: kind-router, if: {text: [kind=router]}}
       - {id: kind-controller, if: {text: [kind=controller]}}
     remedy:
-      - repair: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
-        run-on: "{f.node}"
-        warning: a member with a new address is unreachable until re-added, and enrolled clients may keep the old one.
-      - repair: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
+      - case: the advertised address is a mistake
+        repair: Change it in {f.config} to a name that the certificate covers, and restart the process.
+        run-on: '{f.node}'
+        warning: >-
+          a member with a new address is unreachable until re-added, and enrolled clients may keep the old one.
+          Restarting drops its connections.
+      - case: the controller needs that address
+        repair: Reissue the server certificate with {f.host} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.
         for: not kind-router
-      - repair: "Otherwise, add {f.host} under edge.csr.sans and re-enroll the router."
+      - case: the router needs that address
+        repair: Add {f.host} under edge.csr.sans and re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         for: [not kind-controller, any]
         risky: true
-      - repair: "Restart {f.node} to apply the change."
-        warning: Its existing connections will be dropped.
     confirm:
       - command: "sudo openssl x509 -noout -ext subjectAltName -in {f.path|the identity.server_cert path}"
         expect: "{f.host} is not listed"

@@ -49,11 +49,11 @@ diagnoses:
     cause: >-
       The services that require MFA, or all of them at login, are unavailable until the user enters a TOTP code.
     remedy:
+      - repair: "If the identity has no authenticator app yet, enroll it in MFA first."
       - repair: "Enter the code in the app or, on Linux, with this command."
         command: >-
           sudo ziti-edge-tunnel submit_mfa -i "${IDENTITY:?its Identifier in tunnel_status}" -c "${CODE:?the TOTP code}"
         run-on: the client
-      - repair: "If the identity has no authenticator app yet, enroll it in MFA first."
     confirm: [{command: sudo ziti-edge-tunnel tunnel_status, expect: '"MfaNeeded": true'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -110,11 +110,16 @@ diagnoses:
     cause: >-
       Every dial needs an edge router. The dump does not show why they are disconnected; the tunneler's log does.
     remedy:
-      - check: "Check whether the routers are online."
-        command: >-
-          ziti edge list edge-routers 'true limit none'
-      - check: >-
-          If they are, check that the client can resolve and reach their advertised addresses, which the dump lists.
+      - check: Check whether the routers are online.
+        command: ziti edge list edge-routers 'true limit none'
+        expect: true under Online for each.
+      - case: a router is offline
+        repair: Start it, or restore its connection to the controller.
+      - case: otherwise
+        check: Test each advertised address that the dump lists.
+        command: '@test-port {.host} {.port}'
+        expect: a successful connection. Otherwise, correct that address, its DNS record or the firewall.
+        run-on: the client
     confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'connected[N] for every channel'}]
     alternatives: [{cause: The device had just woken up, check: save the dump again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -130,11 +135,16 @@ diagnoses:
     cause: >-
       This matters only for a service that none of the connected routers may carry.
     remedy:
-      - check: "Check whether the routers are online."
-        command: >-
-          ziti edge list edge-routers 'true limit none'
-      - check: >-
-          If they are, check that the client can resolve and reach their advertised addresses, which the dump lists.
+      - check: Check whether the routers are online.
+        command: ziti edge list edge-routers 'true limit none'
+        expect: true under Online for each.
+      - case: a router is offline
+        repair: Start it, or restore its connection to the controller.
+      - case: otherwise
+        check: Test each advertised address that the dump lists.
+        command: '@test-port {.host} {.port}'
+        expect: a successful connection. Otherwise, correct that address, its DNS record or the firewall.
+        run-on: the client
     confirm: [{command: sudo ziti-edge-tunnel dump, expect: 'connected[N] for some channels'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]
@@ -149,8 +159,10 @@ diagnoses:
     cause: >-
       That traffic never reaches the tunneler, so nothing is logged. Usually another VPN uses the same range.
     remedy:
-      - repair: "If the adapter belongs to another VPN, disconnect that VPN and try again."
-      - repair: "To use both, move the tunneler's DNS range or the service's intercept address out of the other range."
+      - case: to use only OpenZiti
+        repair: Disconnect the VPN that owns the adapter, and try again.
+      - case: to use both
+        repair: Move the tunneler's DNS range or the service's intercept address out of the other range.
     confirm: [{command: route print, expect: 'a route of another adapter with a longer prefix or a lower metric'}]
     alternatives: [{cause: The state changed after it was saved, check: save it again}]
     references: ["https://netfoundry.io/docs/openziti/reference/tunnelers"]

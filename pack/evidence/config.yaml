@@ -24,7 +24,7 @@ diagnoses:
         for: setting-min-cluster
       - repair: "Back up the database."
         command: '@controller snapshot-db'
-        run-on: "{f.node}, as root"
+        run-on: "{f.node}"
       - repair: >-
           Reset {f.node}, then add it from the leader. If the leader already lists it, use
           `zlog rules show recipe-rejoin-node` instead.

@@ -18,7 +18,7 @@ diagnoses:
     remedy:
       - repair: "Back up the database."
         command: '@controller snapshot-db'
-        run-on: every controller of both clusters, as root
+        run-on: every controller of both clusters
       - repair: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
         command: ziti edge list identities
         run-on: a host with the ziti CLI
@@ -47,13 +47,14 @@ diagnoses:
       Electing a leader takes a quorum of {f.needed} of the {f.voters} voters.
     cause: Without a leader, the cluster cannot accept writes.
     remedy:
-      - check: "Check that the controller is running."
-        command: '@status ziti-controller'
-        run-on: "{f.disconnected|each voter}"
+      - repair: If the controller is stopped, start it.
+        command: '@start ziti-controller'
+        run-on: '{f.disconnected|each voter}'
         for: stopped
-      - check: "List the members again. An election normally takes a few seconds."
+      - check: List the members again. An election normally takes a few seconds.
         command: '@cluster list'
-        run-on: any controller, as root
+        expect: one member with true under Leader.
+        run-on: any controller
       - repair: "If there is still no leader, collect and analyze the logs from all controllers."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
         run-on: a host with SSH access to the controllers
@@ -80,7 +81,7 @@ diagnoses:
         warning: Do not downgrade a controller. An older version cannot open a database that has been migrated.
       - confirm: "Confirm that all members report the same version."
         command: '@cluster list'
-        run-on: the leader, as root
+        run-on: the leader
     confirm: [{command: '@cluster list', expect: different values under VERSION}]
     alternatives: [{cause: The list was saved during an upgrade that has finished, check: a new list shows one version}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
@@ -98,14 +99,21 @@ diagnoses:
       connected, and the cluster needs {f.needed} to accept writes.
     cause: A disconnected voter receives no updates, and the cluster tolerates one failure fewer.
     remedy:
-      - check: "Check that the controller is running."
-        command: '@status ziti-controller'
-        run-on: "{f.node}"
+      - case: the controller is stopped
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: '{f.node}'
         for: stopped
-      - check: "If it is running, check that the leader can reach it."
+      - case: it is running
+        check: Check that the leader can reach it.
         command: '@test-port {f.address.host|its host} {f.address.port|its port}'
-        run-on: "{f.leader}"
+        expect: a successful connection. Otherwise, correct the firewall or the DNS record.
+        run-on: '{f.leader}'
         warning: Do not restart another voter until this one is back, or the cluster may lose quorum.
+      - confirm: Confirm that {f.node} is back.
+        command: '@cluster list'
+        expect: true under Connected.
+        run-on: '{f.leader}'
     confirm: [{command: '@cluster list', expect: "on the leader, CONNECTED is false for {f.node}"}]
     alternatives: [{cause: The list was saved while the voter was restarting, check: a new list shows it as connected}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]

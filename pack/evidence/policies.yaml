@@ -43,7 +43,7 @@ diagnoses:
     cause: An identity can dial or host a service only through an edge router that both are allowed to use.
     remedy:
       - check: "List the edge routers of {f.service}."
-        command: ziti edge list service edge-routers {f.service}
+        command: ziti edge list service edge-routers {f.service} 'limit none'
         run-on: a host with the ziti CLI
         for: not service-has-none
       - repair: "Give {f.identity} one of those routers that is online."
@@ -52,7 +52,7 @@ diagnoses:
         for: not service-has-none
         risky: true
       - check: "List the edge routers of {f.identity}."
-        command: ziti edge list identity edge-routers {f.identity}
+        command: ziti edge list identity edge-routers {f.identity} 'limit none'
         run-on: a host with the ziti CLI
         for: service-has-none
       - repair: "Assign {f.service} one of those routers that is online."
@@ -87,13 +87,16 @@ diagnoses:
     summary: "Policies give {f.identity} and {f.service} a common edge router, but none is connected to the controller."
     cause: Dials and binds fail until one of those routers reconnects.
     remedy:
-      - check: "Find the offline routers of {f.service}."
-        command: ziti edge list service edge-routers {f.service}
+      - check: Find the offline routers of {f.service}.
+        command: ziti edge list service edge-routers {f.service} 'limit none'
+        expect: false under Online.
         run-on: a host with the ziti CLI
-      - investigate: Check each offline router's status and log.
-        command: '@status ziti-router; @log-last ziti-router 50'
+      - repair: Start the router. If it was running, its log shows why it cannot reach the controller.
+        command: |-
+          @start ziti-router
+          @log-last ziti-router 50
         run-on: the router's host
-    confirm: [{command: "ziti edge list service edge-routers {f.service}", expect: ONLINE is false for the common routers}]
+    confirm: [{command: "ziti edge list service edge-routers {f.service} 'limit none'", expect: ONLINE is false for the common routers}]
     alternatives: [{cause: The routers are connected only to other controllers, check: a list from another controller shows them as online}]
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     when: [{confidence: certain, steps: [{see: "fact:common-edge-routers-offline", as: f}]}]

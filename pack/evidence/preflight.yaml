@@ -9,7 +9,7 @@ recipes:
     steps:
       - do: "Back up the database."
         command: '@controller snapshot-db'
-        run-on: each controller, as root
+        run-on: each controller
       - do: "Choose which cluster's data to keep. Only an uninitialized controller can join it."
       - do: "Add a new controller instead, or reset the one whose data you do not need."
         command: zlog rules show recipe-fresh-data
@@ -31,7 +31,7 @@ recipes:
     steps:
       - do: "List the members. An uninitialized controller prints only the header."
         command: '@cluster list'
-        run-on: "{node|the joining controller}, as root"
+        run-on: "{node|the joining controller}"
         warning: Do not add a controller that lists itself as a voter. It already has its own cluster.
 
   - id: preflight-list-members
@@ -41,7 +41,7 @@ recipes:
     steps:
       - do: "Save the member list, and add the file to the input."
         command: '@agent cluster list --app-type controller > "${LEADER:?the ID of the leader}-members.txt"'
-        run-on: the leader, as root
+        run-on: the leader
 
   - id: preflight-provide-files
     title: Provide configurations and certificates

@@ -36,15 +36,17 @@ diagnoses:
     summary: "Every terminator of {f.services} is on {f.routers}, which is offline."
     cause: A terminator takes no dials until its router reconnects to the controller.
     remedy:
-      - repair: Start the router if it is stopped.
+      - case: the router is stopped
+        repair: Start the router.
         command: '@start ziti-router'
         run-on: '{f.routers}'
-      - check: >-
-          If it is running, look for control channel errors in its log, and restore its connection to the controller.
+      - case: it is running
+        check: Look for control channel errors in its log, and restore its connection to the controller.
         command: '@log-last ziti-router 200'
         run-on: '{f.routers}'
-      - confirm: "Confirm that the router is online again."
+      - confirm: Confirm that the router is online again.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true under Online.
         run-on: a host with the ziti CLI
       - prevent: Host each service through at least two routers.
     confirm: [{command: ziti edge list edge-routers 'true limit none', expect: "ONLINE is false for {f.routers}"}]

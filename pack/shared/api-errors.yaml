@@ -26,13 +26,21 @@ signatures:
     steps:
       - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
+        expect: an authentication error that names the identity, certificate or token.
         run-on: the controller's host
         for: peer-error-unknown
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - repair: >-
-          If the identity no longer exists, enroll the client with a new one. For zrok, disable the environment and
-          enable it again.
+        expect: one identity, with `disabled` false.
+      - case: it is disabled and should have access
+        repair: Enable it in the console, or wait for its lockout to end.
+      - case: the controller rejects its password or token
+        repair: Correct that credential, or the auth policy that forbids it.
+      - case: its certificate has expired or was replaced
+        repair: Create a new token, and enroll the client with it.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - case: the identity no longer exists
+        repair: Enroll the client with a new one. For zrok, disable the environment and enable it again.
         warning: disabling a zrok environment deletes its shares, including reserved ones.
         risky: true
     samples:
@@ -58,8 +66,10 @@ signatures:
       - cause: The identity is not allowed to make this request.
         check: the error recurs immediately after it re-authenticates.
     steps:
-      - check: If the error persists, find the rejected request in the controller's log.
+      - repair: 'If the error persists, make the client authenticate again: log in, or restart it.'
+      - check: If the error returns immediately, find the rejected request in the controller's log.
         command: '@log-recent ziti-controller 10m'
+        expect: a request that the identity is not allowed to make. The management API needs an administrator.
         run-on: the controller's host
         for: peer-error-unknown
     samples:

@@ -1,6 +1,32 @@
 # Reasons: certificate validation errors.
 version: 1
 
+recipes:
+  # Listeners that share a port can have different certificates, and ALPN selects one (transport/tls/listener.go).
+  - id: recipe-inspect-served-certificate
+    title: Inspect the certificate that a server presents
+    purpose: check
+    steps:
+      - do: Inspect the certificate of the control port.
+        command: |-
+          openssl s_client -alpn ziti-ctrl -connect {host|the hostname}:{port|the port} </dev/null |
+            openssl x509 -noout -issuer -dates -ext subjectAltName
+        expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
+        run-on: '{at|the affected host}'
+        if: {text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl'], not-text: [dialing link]}
+      - do: Inspect the certificate of the link port.
+        command: |-
+          openssl s_client -alpn ziti-link -connect {host|the hostname}:{port|the port} </dev/null |
+            openssl x509 -noout -issuer -dates -ext subjectAltName
+        expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
+        run-on: '{at|the affected host}'
+        if: {text: [dialing link]}
+      - do: Inspect the certificate that the server presents.
+        command: '@inspect-certificate {host|the hostname} {port|the port}'
+        expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
+        run-on: '{at|the affected host}'
+        if: {not-text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl', dialing link]}
+
 reasons:
   - id: unknown-authority
     summary: certificate signed by unknown authority
@@ -38,23 +64,23 @@ reasons:
         check: look at the certificate's subject.
         if: {state: tls-fails}
     steps:
-      - check: Inspect the certificate chain served at this address.
-        command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
-        run-on: '{.at|the affected host}'
+      - check: Inspect the server's certificate.
+        recipe: recipe-inspect-served-certificate
         for: tls-fails
-      - repair: If the wrong server responds, correct the address or exempt it from TLS inspection.
+      - case: it belongs to a proxy or another server
+        repair: Correct the address, or make the proxy pass TLS through.
         for: tls-fails
-      - repair: >-
-          If only the leaf certificate is sent, append the intermediate to the certificate file and restart the
-          server.
-        run-on: the server
-        warning: back up the file first. Restarting drops the server's connections.
-        for: tls-fails
-      - repair: If the CA has changed, append the new CA certificate to the CA bundle, such as an identity's `ca` file.
+      - case: it comes from a new or private CA of yours
+        repair: Append that CA's certificate to the CA bundle, such as an identity's `ca`, and restart the process.
         run-on: '{.at|the affected host}'
         warning: >-
           copy the CA from the server's own files, not from the openssl output, which an attacker could have supplied.
           Do not remove the old CA yet.
+        for: tls-fails
+      - case: its issuer is an intermediate of a CA that is already trusted
+        repair: Append the intermediate to the certificate file and restart the server.
+        run-on: the server
+        warning: back up the file first. Restarting drops the server's connections.
         for: tls-fails
 
   - id: certificate-expired
@@ -82,23 +108,46 @@ reasons:
       - cause: The local clock is ahead.
         check: compare the host's clock with the real time.
     steps:
-      - check: Check the certificate file's expiry date.
-        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
-        run-on: "{.peer|the peer's host}"
+      - check: Inspect the server's certificate.
+        recipe: recipe-inspect-served-certificate
         for: [tls-fails, not clock-wrong]
-      - repair: If the file has expired, renew it with the same CA.
-        run-on: "{.peer|the peer's host}"
-        warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
-        for: [tls-fails, not clock-wrong]
-      - repair: Restart the process to load the renewed certificate.
+      - case: the certificate file is already renewed
+        repair: Restart the process to load it.
         command: '@restart {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
         for: [tls-fails, not clock-wrong]
-      - repair: If the local clock is wrong, correct it.
+      - case: it has expired, and a controller's package, image or chart issued it
+        repair: Renew it.
+        command: zlog rules show recipe-renew-certificates
+        warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
+        if: {not-text: [dialing link, channel.c, edge router, jwks]}
+        for: [tls-fails, not clock-wrong]
+      - case: it has expired, and you issued it for a controller
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [dialing link, channel.c, edge router, jwks]}
+        for: [tls-fails, not clock-wrong]
+      - case: a router's certificate has expired
+        repair: Re-enroll that router.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, jwks]}
+        for: [tls-fails, not clock-wrong]
+        risky: true
+      - case: another server's certificate has expired
+        repair: Have its operator renew it.
+        if: {not-text: [dialing link, channel.c, edge router, ctrl, ctrlId, dialing peer, edge/client]}
+        for: [tls-fails, not clock-wrong]
+      - case: its dates are valid
+        repair: Check the clock, and correct it if it is ahead.
         command: '@show-clock'
+        expect: the real time. If it was right, a CA in the chain has expired.
         run-on: '{.at|the affected host}'
         for: clock-wrong
+      - confirm: Inspect the certificate again, and confirm that notAfter is in the future. Then retry what failed.
+        for: [tls-fails, not clock-wrong]
 
   - id: certificate-not-yet-valid
     summary: certificate is not yet valid
@@ -117,16 +166,17 @@ reasons:
     steps:
       - check: Check the local clock.
         command: '@show-clock'
+        expect: the real date and time.
         run-on: '{.at|the affected host}'
         for: clock-wrong
-      - repair: If the local clock is behind, enable NTP time synchronization.
+      - case: the local clock is behind
+        repair: Enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
         run-on: '{.at|the affected host}'
         warning: a large clock change can expire API sessions on that host.
         for: clock-wrong
-      - repair: >-
-          If the local clock is correct, wait for the start date, or fix the issuer's clock and reissue the
-          certificate.
+      - case: the local clock is correct
+        repair: Wait for the start date, or fix the issuer's clock and reissue the certificate.
         for: not clock-wrong
 
   - id: certificate-not-verified
@@ -146,13 +196,27 @@ reasons:
         check: compare the SANs with the advertised address.
         if: {state: tls-fails}
     steps:
-      - check: Check the dates, issuer and SANs of the peer's certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        run-on: the client
+      - check: Inspect the server's certificate.
+        recipe: recipe-inspect-served-certificate
         for: tls-fails
-      - repair: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
+      - case: a proxy or antivirus product issued it
+        repair: Exempt the address from TLS inspection.
         for: tls-fails
-      - repair: If the peer's own certificate has expired, is untrusted or is missing the hostname, reissue it.
+      - case: a controller's certificate has expired or is missing the name
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [dialing link, channel.c, edge router]}
+        for: tls-fails
+      - case: a router's certificate has expired or is missing the name
+        repair: List the name in `edge.csr.sans`, and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
+        for: tls-fails
+        risky: true
+      - case: it is valid
+        repair: Correct this host's clock or, if the CA has changed, the identity's CA bundle.
         for: tls-fails
 
   - id: certificate-withdrawn
@@ -204,22 +268,40 @@ reasons:
         if: {state: tls-fails}
     steps:
       - check: List the certificate's SANs.
-        command: '@inspect-certificate {.host} {.port}'
-        run-on: '{.at|the affected host}'
+        recipe: recipe-inspect-served-certificate
         for: tls-fails
-      - repair: >-
-          If none of them resolves to this server, reissue the server's certificate with the dialed name. For a
-          controller, see `zlog rules show recipe-controller-certificate`. For a router, add the name to
-          `edge.csr.sans` and re-enroll.
-        run-on: the server
+      - case: it belongs to a proxy or another server
+        repair: Correct the DNS record, or make the proxy pass TLS through.
+        for: tls-fails
+      - case: this host can reach the server by one of its SANs
+        repair: Dial or advertise that name instead.
+        for: tls-fails
+      - case: otherwise
+        repair: Reissue the server's certificate with the dialed name. For a controller, follow this procedure.
+        command: zlog rules show recipe-controller-certificate
         warning: >-
-          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting
-          drops the server's connections.
+          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
+          the server's connections.
+        if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client], not-text: [dialing link, channel.c, edge router]}
         for: tls-fails
         risky: true
-      - repair: If one of the SANs resolves to this server, configure the client to dial that name instead.
-        run-on: '{.at|the affected host}'
+      - case: otherwise
+        repair: Add the dialed name to the router's `edge.csr.sans`, and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: keep its other SANs. The router is offline until the enrollment completes.
+        if: {text: [dialing link, channel.c, edge router]}
         for: tls-fails
+        risky: true
+      - case: otherwise
+        repair: >-
+          Reissue the server's certificate with the dialed name. For a controller, see `zlog rules show
+          recipe-controller-certificate`. For a router, add the name to `edge.csr.sans` and re-enroll.
+        warning: >-
+          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
+          the server's connections.
+        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, edge router]}
+        for: tls-fails
+        risky: true
 
   - id: own-certificate-lacks-address
     summary: configured address is not in its own certificate's SANs
@@ -233,16 +315,24 @@ reasons:
       - cause: The configured address changed after the certificate was issued.
       - cause: The address is mistyped in the configuration.
     steps:
-      - repair: If the configured address is wrong, correct it and start the process.
-        run-on: '{.at|the affected host}'
       - check: List the SANs of the certificate in `identity.server_cert`.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
+        expect: the only names that the configuration can use.
         run-on: '{.at|the affected host}'
-      - repair: >-
-          If the address is correct and is not among them, reissue the certificate to include it. For a controller,
-          see `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
+      - case: the configured address is wrong
+        repair: Correct it and start the process.
         run-on: '{.at|the affected host}'
+      - case: the controller needs that address
+        repair: Reissue its certificate to include it.
+        command: zlog rules show recipe-controller-certificate
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
+        if: {only-for: [controller]}
+        risky: true
+      - case: the router needs that address
+        repair: Add it to `edge.csr.sans`, and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
+        if: {only-for: [router]}
         risky: true
 
   - id: certificate-wrong-purpose
@@ -274,12 +364,16 @@ reasons:
     steps:
       - check: Check the key usage and constraints of the peer's certificate.
         command: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}
+        expect: Server Authentication for a server, Client Authentication for a client, and CA:TRUE for an issuer.
         run-on: "{.peer|the peer's host}"
         for: tls-fails
-      - repair: If the peer is configured with the wrong file, correct the path and restart it.
+      - case: the peer is configured with the wrong file
+        repair: Correct the path and restart it.
         run-on: "{.peer|the peer's host}"
         warning: restarting drops all connections through this process.
-      - repair: If the file is the intended one, reissue the certificate with the correct usage.
+      - case: the file is the intended one
+        repair: Reissue the certificate with the correct usage. For a controller, follow this procedure.
+        command: zlog rules show recipe-controller-certificate
         warning: back up the old certificate and key before replacing them.
 
   - id: certificate-too-weak
@@ -301,6 +395,7 @@ reasons:
     steps:
       - check: Find the weak certificate in the chain.
         command: openssl x509 -noout -text -in {.file|the certificate file}
+        expect: SHA-1 or MD5 under Signature Algorithm, or an RSA key below 2048 bits.
         for: tls-fails
       - repair: Reissue it with SHA-256 and either an EC key or an RSA key of at least 2048 bits.
         warning: >-
@@ -333,14 +428,35 @@ reasons:
         check: run `openssl x509 -noout -enddate` on it.
         if: {state: tls-fails}
     steps:
-      - check: If the peer is an unknown client, ignore it; it is probably a browser or scanner.
-        if: {only-for: [controller, router]}
       - investigate: If the peer is one of yours, find the reason in its log.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        expect: an expiry, an unknown authority or a hostname mismatch. An unknown client can be ignored.
         run-on: "{.peer|the peer's host}"
       - check: Check the issuer and dates of this node's certificate.
         command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
+        expect: a future notAfter date, and your network's CA as the issuer.
         run-on: '{.at|the affected host}'
+        for: tls-fails
+      - case: this controller's certificate is invalid
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {only-for: [controller]}
+        for: tls-fails
+      - case: this router's certificate is invalid
+        repair: Re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {only-for: [router]}
+        for: tls-fails
+        risky: true
+      - case: this client's certificate has expired or is from another CA
+        repair: Create a new token, and enroll the client with it.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {except-for: [controller, router]}
+        for: tls-fails
+      - case: it is valid
+        repair: Correct the peer's clock or CA bundle, or the name that the peer dials.
         for: tls-fails
 
   - id: our-certificate-expired
@@ -367,22 +483,28 @@ reasons:
         for: revoked
       - check: Check the expiry date of this node's certificate.
         command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        expect: a notAfter date in the past, unless the certificate was revoked.
         run-on: '{.at|the affected host}'
         for: tls-fails
-      - repair: If the router's certificate has expired and it cannot connect to renew it, re-enroll the router.
+      - case: the router's certificate is no longer valid
+        repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {program: router}
         risky: true
-      - repair: If the client's certificate has expired, re-enroll its identity.
+      - case: the client's certificate is no longer valid
+        repair: Create a new token, and re-enroll the client with it.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
         if: {program: client}
         risky: true
-      - repair: If the controller's certificate has expired, renew it.
+      - case: the controller's certificate has expired
+        repair: Renew it.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificates.
         if: {program: controller}
         for: not revoked
-      - check: If this node's certificate is still valid, check the peer's clock.
+      - case: it is still valid
+        repair: Check the clock, and correct it.
         command: '@show-clock'
         run-on: "{.peer|the peer's host}"
         for: not revoked
@@ -407,13 +529,15 @@ reasons:
         check: inspect its identity file.
         if: {state: tls-fails}
     steps:
-      - check: Check the remote address; scanners and health checks can be ignored.
+      - check: Find out whose remote address the message shows. Ignore a scanner or a browser.
         if: {only-for: [controller, router]}
       - check: Check that the client dials the intended port, and that it is configured with a certificate.
         if: {except-for: [controller, router]}
-      - repair: If the remote address is a load balancer's or proxy's, switch that to TCP mode or TLS passthrough.
+      - case: a load balancer or proxy terminates TLS
+        repair: Switch it to TCP mode or TLS passthrough.
         warning: this change drops every connection through that device.
-      - prevent: Point health checks at a dedicated health check port.
+      - case: it is a health check
+        prevent: Point it at a dedicated health check port.
         if: {only-for: [controller, router]}
 
   - id: certificate-refused-by-macos

@@ -18,6 +18,7 @@ reasons:
     steps:
       - check: Find the process that holds the database open.
         command: sudo fuser -v {.database|the database file}
+        expect: the PID of a second controller, or of a `ziti` command.
         run-on: the controller's host
       - repair: Stop the duplicate controller or the command.
         run-on: the controller's host
@@ -44,36 +45,44 @@ reasons:
       - {id: staged-copy, if: {text: ['.stage]', error bootstrapping raft, agent error performing]}}
     steps:
       - investigate: Check the path, free disk space and kernel I/O errors.
-        command: sudo ls -l {.database|the database file}; df -h {.database|the database file}; sudo dmesg | tail -50
+        command: |-
+          sudo ls -l {.database|the database file}
+          df -h {.database|the database file}
+          sudo dmesg | tail -50
+        expect: the intended file, free space and no I/O errors. Fix a full or failing disk first.
         run-on: the controller's host
-      - repair: Stop the controller to end the restart loop.
-        command: '@stop ziti-controller'
-        run-on: the controller's host
-        warning: do not delete or replace anything in the data directory yet; it may be the only copy.
-        impact: stop
-        for: not staged-copy
-      - repair: Back up the entire data directory.
-        command: sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
-        run-on: the controller's host
-        warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
-        for: not staged-copy
-      - check: Check that the configured path is correct and, in a cluster, that the other members have a leader.
-        for: not staged-copy
-      - repair: If the path is correct and the controller is standalone, restore the latest snapshot and start it.
-        command: 'sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the directory of the database} {.database|the database file} && @start ziti-controller'
+      - repair: Stop the controller, and back up its entire data directory.
+        command: |-
+          @stop ziti-controller &&
+          sudo cp -anT {.datadir|the directory of the database}/. {.datadir|the directory of the database}.damaged
         run-on: the controller's host
         warning: >-
-          all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
-          have newer data.
+          do not delete or replace anything in the data directory yet; it may be the only copy. If the disk is full or
+          failing, put the backup on a different disk.
+        impact: stop
         for: not staged-copy
+      - case: the path is wrong
+        repair: Correct it in the configuration, and start the controller.
+        for: not staged-copy
+      - case: the controller is standalone
+        repair: Restore the latest snapshot and start it.
+        command: |-
+          sudo cp {.snapshot} {.database|the database file} &&
+          sudo chown --reference={.datadir|the directory of the database} {.database|the database file} &&
+          @start ziti-controller
+        run-on: the controller's host
+        warning: >-
+          all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually have
+          newer data.
+        for: [any, not staged-copy]
         risky: true
-      - repair: >-
-          If the file is a cluster member's ctrl-ha.db and the others have a leader, reset that member and rejoin it.
+      - case: the file is a cluster member's ctrl-ha.db and the others have a leader
+        repair: Reset that member and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: >-
           any change that exists only on that member will be lost. Do not reset it unless the remaining members have a
           leader.
-        for: not staged-copy
+        for: [any, not staged-copy]
         risky: true
 
   - id: database-closed
@@ -124,6 +133,7 @@ reasons:
     steps:
       - check: Find the disconnected controllers.
         command: '@cluster list'
+        expect: false under Connected for each. A leader needs more than half of the voters.
         run-on: a controller's host
       - repair: Start the controllers that are down, or restore the network between the controllers.
         command: '@start ziti-controller'
@@ -147,6 +157,7 @@ reasons:
     steps:
       - check: Check that the cluster has a leader again.
         command: '@cluster list'
+        expect: one member with true under Leader.
         run-on: a controller's host
       - check: Check whether the change was applied before you retry it.
 
@@ -207,17 +218,23 @@ reasons:
       - cause: The disk is slow, or the host is undersized.
         check: run `uptime` and `iostat -x 1 3`.
     steps:
-      - repair: If the controller or network was just restarted, wait a few minutes.
+      - investigate: Check the disk latency and the load. In a cluster, the leader's disk matters most.
+        command: |-
+          iostat -x 5 3
+          uptime
+        expect: a `w_await` of a few milliseconds, and a load below the number of CPUs.
+        run-on: the controller's host
+      - case: the controller or network was just restarted
+        repair: Wait a few minutes.
         warning: do not restart the controller; that triggers another reconnect storm.
         for: restarted
-      - investigate: Check the disk latency and the load. In a cluster, the leader's disk matters most.
-        command: iostat -x 5 3; uptime
-        run-on: the controller's host
-      - repair: If the leader's disk is slow, transfer leadership to another voter, and then repair or replace the storage.
+      - case: the leader's disk is slow
+        repair: Transfer leadership to another voter, and then repair or replace the storage.
         command: '@cluster transfer-leadership'
         run-on: the leader
         warning: writes fail for a few seconds, until the new leader takes over.
-      - repair: If the disk keeps up, find the client that sends the most requests in the controller's log, and stop it.
+      - case: the disk keeps up
+        repair: Find the client that sends the most requests in the controller's log, and stop it.
         warning: confirm first that nothing depends on it, or you will cause an outage.
 
   - id: database-operation-repeated
@@ -268,7 +285,10 @@ reasons:
       - check: Check whether the entity exists.
         command: ziti edge list {.type|its type, such as services or identities} 'limit none'
         for: not router-with
-      - repair: If it was deleted, remove any remaining references to it.
+      - case: it is listed under another name or ID
+        repair: Use that one.
+      - case: it was deleted
+        repair: Recreate it, or remove any remaining references to it.
 
   - id: value-refused
     summary: invalid field value

@@ -29,29 +29,39 @@ reasons:
         check: the port works locally but not from other hosts.
         if: {state: connect-fails}
     steps:
-      - check: Check that the process is listening on the expected address and port.
+      - check: List the listening ports.
         command: '@show-ports'
+        expect: the dialed port, on an address that the dialing host can reach.
         run-on: "{.peer|the peer's host}"
         for: [connect-fails, not others-succeed]
-      - repair: If the process is not running, start it.
+      - case: the server is not running
+        repair: Start the server.
         command: '@start {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
         if: {only-for: [controller, router, cli]}
         for: [connect-fails, stopped, not others-succeed]
-      - repair: If the process is not running, start it.
+      - case: the server is not running
+        repair: Start the server.
         command: '@start {.peer-unit|the systemd unit of the peer}'
         run-on: "{.peer|the peer's host}"
         warning: do not start a process that was stopped on purpose.
         if: {except-for: [controller, router, cli]}
         for: [connect-fails, stopped, not others-succeed]
-      - repair: >-
-          If the target listens on a different address or port, correct the dialing process's configuration and
-          restart that process.
+      - case: it listens on a different address or port
+        repair: Correct the dialed address, and restart the dialing process.
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         for: [connect-fails, not others-succeed]
+      - case: it listens there
+        repair: Correct the DNS record that leads to another host, or the firewall rule that rejects the port.
+        for: [connect-fails, not loopback]
+      - confirm: Confirm that the port accepts connections.
+        command: '@test-port {.host} {.port}'
+        expect: a successful connection.
+        run-on: '{.at|the affected host}'
+        for: connect-fails
 
   - id: timed-out
     summary: connection timed out
@@ -84,19 +94,26 @@ reasons:
       - cause: An MTU problem is dropping large packets.
         check: small requests work but TLS handshakes hang; test with `ping -M do -s 1472 <host>`.
     steps:
-      - check: Test the connection to the port.
-        command: '@test-port {.host} {.port}'
-        run-on: '{.at|the affected host}'
-        for: connect-fails
-      - check: If the test fails, check that the target is listening on that port.
+      - check: Check that the host is up and listens on the dialed port.
         command: '@show-ports'
+        expect: that port, on an address that the dialing host can reach.
         run-on: "{.peer|the peer's host}"
         for: connect-fails
-      - repair: If the target is listening, open the port in the firewalls and security groups on the path.
+      - case: the host or the server is down
+        repair: Start it.
+        for: connect-fails
+      - case: the dialed address is outdated or private
+        repair: Correct it where it is configured or advertised, or in DNS.
+        for: connect-fails
+      - case: the server listens at that address
+        repair: Open the port in the firewalls and security groups on the path.
         warning: open only this port, and only to the addresses that need it.
         for: [connect-fails, not loopback]
         risky: true
-      - repair: If the target is not listening, start it or correct the address.
+      - confirm: Confirm that the port is reachable.
+        command: '@test-port {.host} {.port}'
+        expect: a successful connection.
+        run-on: '{.at|the affected host}'
         for: connect-fails
 
   - id: udp-timed-out
@@ -147,10 +164,14 @@ reasons:
     steps:
       - check: Check that the peer is reachable.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. Otherwise, start the peer, or correct its address or the firewall.
         run-on: '{.at|the affected host}'
         for: connect-fails
       - investigate: Check the peer's load and its log at that time.
-        command: 'uptime; @log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        command: |-
+          uptime
+          @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
+        expect: a load below the number of CPUs, and no errors.
         run-on: "{.peer|the peer's host}"
       - prevent: >-
           If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
@@ -171,19 +192,28 @@ reasons:
       - cause: The port belongs to a process that expects a different protocol.
         check: run `openssl s_client -connect <host>:<port>`.
     steps:
-      - check: Check the server's load, and if it is high, wait for clients to finish reconnecting.
-        command: uptime; top -b -n 1 | head -15
+      - check: Check the server's load.
+        command: uptime
+        expect: a load below the number of CPUs.
         run-on: the server
-        warning: do not restart the server; that triggers another reconnect storm.
       - check: Test whether large packets get through.
-        command: ping -c 3 {.host}; ping -c 3 -M do -s 1472 {.host}
+        command: |-
+          ping -c 3 {.host}
+          ping -c 3 -M do -s 1472 {.host}
+        expect: replies to both.
         run-on: '{.at|the affected host}'
-      - repair: If only the large packets are lost, lower the interface's MTU.
+      - case: the load is high
+        repair: Wait for clients to finish reconnecting.
+        warning: do not restart the server; that triggers another reconnect storm.
+      - case: only the large packets are lost
+        repair: Lower the interface's MTU.
         command: sudo ip link set dev {.interface} mtu 1300
         run-on: '{.at|the affected host}'
         warning: >-
-          this affects all traffic on the interface until reboot. Record the current MTU from `ip link` so that you
-          can revert.
+          this affects all traffic on the interface until reboot. Record the current MTU from `ip link` so that you can
+          revert.
+      - case: otherwise
+        repair: Correct the dialed port, or the proxy that accepts the connection without forwarding it.
 
   - id: canceled
     summary: operation canceled
@@ -221,7 +251,12 @@ reasons:
     steps:
       - investigate: Read the router's log.
         command: '@log-recent ziti-router 1h'
+        expect: recent lines about other clients. If there are some, look for packet loss on this client's path.
         run-on: that router's host
+      - repair: If the router is hung, restart it.
+        command: '@restart ziti-router'
+        run-on: that router's host
+        warning: restarting drops all connections through the router.
 
   - id: closed-abruptly
     summary: connection closed abruptly
@@ -237,6 +272,7 @@ reasons:
     steps:
       - investigate: Check whether the router exited or restarted at that time.
         command: '@status ziti-router'
+        expect: running since before the error, in which case a device on the path dropped the connection.
         run-on: "{.peer|the router's host}"
 
   - id: reset
@@ -258,7 +294,8 @@ reasons:
         check: run `openssl s_client -connect <host>:<port>` from another network.
     steps:
       - investigate: Check whether the peer process exited or restarted at that time.
-        command: '@status {.peer-unit|the systemd unit of the peer}; @log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        expect: a shutdown, a crash or a rejection. Otherwise, a device on the path reset the connection.
         run-on: "{.peer|the peer's host}"
       - prevent: >-
           If the peer kept running and idle connections drop, raise the idle timeouts of load balancers, firewalls and
@@ -420,20 +457,27 @@ reasons:
     steps:
       - check: Check the hostname's spelling and look it up.
         command: '@resolve {.name}'
+        expect: no address while the fault lasts.
         run-on: '{.at|the affected host}'
         for: dns-fails
-      - repair: If the name is correct, create or restore its DNS record.
+      - case: the name is misspelled or outdated
+        repair: Correct the configuration and restart the process.
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections through this process.
+        for: dns-fails
+      - case: it resolves on other hosts
+        repair: Restore this host's network or VPN connection, or give it a DNS server that has the name.
+        for: dns-fails
+      - case: it resolves nowhere
+        repair: Create or restore its DNS record.
         if: {only-for: [controller, router, tunneler, cli]}
         for: dns-fails
-      - check: If the name is correct, check this host's network connection and DNS server, and the name's DNS record.
+      - case: it resolves nowhere
+        repair: Ask the server's operator for its current name.
         if: {except-for: [controller, router, tunneler, cli]}
         for: dns-fails
       - repair: Once the name resolves, enroll again with the same token.
         if: {operation: enroll an identity}
-        for: dns-fails
-      - repair: If the name is wrong, correct the configuration and restart the process.
-        run-on: '{.at|the affected host}'
-        warning: restarting drops all connections through this process.
         for: dns-fails
 
   - id: dns-failing
@@ -466,16 +510,26 @@ reasons:
         if: {state: dns-fails}
     steps:
       - check: Check which DNS server the host uses and whether it responds.
-        command: '@show-resolvers; @resolve {.name}'
+        command: |-
+          @show-resolvers
+          @resolve {.name}
+        expect: the DNS servers, and then an address. Without an address, the lookup still fails.
         run-on: '{.at|the affected host}'
         for: dns-fails
-      - repair: If the DNS server does not respond, fix it or configure a working one.
+      - case: the host is offline
+        repair: Restore its network connection.
+        for: dns-fails
+      - case: the DNS server is down or failing
+        repair: Restore that server, or configure a working one.
         warning: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
         for: dns-fails
-      - prevent: >-
-          If lookups fail only at boot, add `After=network-online.target` and `Wants=network-online.target` under
-          `[Unit]`.
+      - case: lookups fail only at boot
+        prevent: Make the service wait for the network.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Unit]
+          After=network-online.target
+          Wants=network-online.target
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
         for: [dns-fails, just-began]
@@ -501,19 +555,23 @@ reasons:
     steps:
       - check: Check whether the target responds to ping.
         command: ping -c 3 {.host}
+        expect: replies if the host is up, in which case a firewall rejects the port.
         run-on: '{.at|the affected host}'
         for: connect-fails
-      - repair: If it does not respond, start the host or correct the address.
+      - case: it does not respond
+        repair: Start the host or correct the address.
         for: connect-fails
-      - check: If the target responds, check whether its firewall rejects the port.
-        command: sudo firewall-cmd --list-all
-        run-on: "{.peer|the peer's host}"
-        for: connect-fails
-      - repair: If the firewall rejects it, open the port.
+      - case: it responds
+        repair: Open the port in the firewall.
         run-on: "{.peer|the peer's host}"
         warning: open only this port, and only to the addresses that need it.
         for: connect-fails
         risky: true
+      - confirm: Confirm that the port is reachable.
+        command: '@test-port {.host} {.port}'
+        expect: a successful connection.
+        run-on: '{.at|the affected host}'
+        for: connect-fails
 
   - id: network-unreachable
     summary: network is unreachable
@@ -537,14 +595,21 @@ reasons:
         check: run `ip -6 route`.
         if: {state: connect-fails}
     steps:
-      - check: Check the host's addresses and its route to the target.
-        command: ip -br addr; ip route get {.ip|the IP address}
+      - check: Check the host's routes.
+        command: '@show-routes'
+        expect: a default route, or one that covers the target.
         run-on: '{.at|the affected host}'
         for: connect-fails
-      - repair: If the network is down, restore it.
-        run-on: '{.at|the affected host}'
+      - case: there is none
+        repair: Reconnect the cable, Wi-Fi or VPN, or restore the default route.
         for: connect-fails
-      - repair: If only IPv6 fails and the process does not fall back to IPv4, configure the IPv4 address.
+      - case: the target is an IPv6 address and the host has only IPv4
+        repair: Remove the name's AAAA record, or configure the IPv4 address.
+        for: connect-fails
+      - confirm: Confirm that the port is reachable.
+        command: '@test-port {.host} {.port}'
+        expect: a successful connection.
+        run-on: '{.at|the affected host}'
         for: connect-fails
 
   - id: address-in-use
@@ -565,15 +630,19 @@ reasons:
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {.port}'
+        expect: the process that holds it.
         run-on: '{.at|the affected host}'
-      - repair: If it is a second instance, stop the one that is not needed.
-        run-on: '{.at|the affected host}'
+      - case: it is a second instance
+        repair: Stop the one that is not needed.
         warning: >-
-          stopping the live instance drops its connections, so identify it first. Never run two instances on the
-          same data.
-      - repair: >-
-          If another application needs the port, move one of the two, and update its advertised address and firewall.
+          stopping the live instance drops its connections, so identify it first. Never run two instances on the same
+          data.
+      - case: another application needs the port
+        repair: Move one of the two, and update its advertised address and firewall.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
+      - case: nothing holds it
+        repair: Look for two listeners with that port in the configuration, and change one.
+      - repair: Start the process that failed, unless it was the duplicate.
 
   - id: address-not-on-this-host
     summary: cannot assign requested address
@@ -596,7 +665,7 @@ reasons:
         if: {not-text: [listen, hosted_service]}
       - cause: The listener is bound to a public NAT or cloud address that is not on any local interface.
         check: run `ip addr`.
-        if: {not-text: [dial, connect to]}
+        if: {not-text: [dial, connect]}
       - cause: The process started at boot before the address was assigned.
         check: restarting the process fixes it.
         if: {not-text: [hosted_service]}
@@ -605,15 +674,20 @@ reasons:
       - {id: listen, if: {text: [listen]}}
     steps:
       - check: Check the host's addresses and connection counts.
-        command: ip -br addr; ss -s
+        command: |-
+          ip -br addr
+          ss -s
+        expect: an interface that is up with the address in use, and fewer than about 28,000 connections.
         run-on: '{.at|the affected host}'
-      - repair: Bind to a local address or 0.0.0.0, and advertise the public address.
+      - repair: Bind to a local address or 0.0.0.0, advertise the public address, and start the process.
         run-on: '{.at|the affected host}'
         warning: binding 0.0.0.0 exposes the port on every interface, so review the firewall first.
         for: listen
-      - repair: >-
-          If there are thousands of connections, the host is out of ephemeral ports. Find the process that opens them,
-          and stop it or widen `net.ipv4.ip_local_port_range`.
+      - case: the host has no address of the target's kind, IPv4 or IPv6
+        repair: Restore its network connection, or dial the other kind.
+        for: not listen
+      - case: there are tens of thousands of connections
+        repair: Find the process that uses up the ephemeral ports, and stop it or widen `net.ipv4.ip_local_port_range`.
         command: sudo ss -tanp
         run-on: '{.at|the affected host}'
         for: not listen
@@ -636,12 +710,14 @@ reasons:
     steps:
       - check: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
+        expect: no range that includes the port.
         run-on: '{.at|the affected host}'
-      - repair: If it is reserved, choose a port outside those ranges, and update the advertised address.
+      - case: it is reserved
+        repair: Choose a port outside those ranges, and update the advertised address.
         warning: moving a controller's port locks out enrolled routers and clients until they are reconfigured.
-      - check: >-
-          If the port is not reserved, check whether the log of the antivirus or firewall software shows that it
-          blocked this executable.
-      - repair: If it did, add an exception for this executable.
+      - case: '`netstat -ano` shows another process on the port'
+        repair: Move one of the two to another port.
+      - case: antivirus or firewall software logged a block
+        repair: Add an exception for this executable.
         warning: do not disable the protection; exempt only this executable.
         risky: true

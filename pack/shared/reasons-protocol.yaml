@@ -141,16 +141,19 @@ reasons:
         for: needs-credentials
       - check: Look for the proxy setting in the environment.
         command: printenv | grep -i proxy
+        expect: the proxy's address. For a service, look in its unit and its configuration too.
         run-on: '{.at|the affected host}'
-      - check: If the process runs as a service, look in its unit and its configuration too.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.configuration|the configuration file}
-        run-on: '{.at|the affected host}'
-      - repair: If the proxy is required, ask its administrator to allow the host and port.
-      - repair: If it is not required, remove the setting and restart the process.
+        for: not needs-credentials
+      - case: the proxy is required
+        repair: Correct its address, or ask its administrator to allow the host and port.
+        for: not needs-credentials
+      - case: it is not required
+        repair: Remove the setting and restart the process.
         run-on: '{.at|the affected host}'
         warning: >-
           restarting drops the process's connections. Confirm first with `nc -vz <host> <port>` that the target is
           reachable without the proxy.
+        for: not needs-credentials
 
   - id: gateway-error
     summary: bad gateway or gateway timeout
@@ -168,10 +171,16 @@ reasons:
       - cause: The proxy forwards to the wrong address or port.
         check: review the proxy's configuration and log.
     steps:
-      - check: Check that the server is running, and start it if it is not.
+      - check: Check the server's status.
         command: '@status {.peer-unit|the systemd unit of the peer}'
+        expect: running, in which case the proxy cannot reach it.
         run-on: the server behind the proxy
-      - repair: If the server is running, correct the backend address and port in the proxy's configuration.
+      - case: the server is stopped
+        repair: Start it.
+        command: '@start {.peer-unit|the systemd unit of the peer}'
+        run-on: the server behind the proxy
+      - case: the server is running
+        repair: Correct the backend address and port in the proxy's configuration.
         run-on: the proxy
 
   - id: server-unavailable
@@ -229,12 +238,16 @@ reasons:
         for: enroll
       - check: Compare the clocks of the two hosts, and correct the one that is wrong.
         command: '@show-clock'
+        expect: the same time on both.
         run-on: both hosts
-      - repair: If the clocks agree and the client does not refresh its token within a minute, re-authenticate it.
         for: not enroll
-      - repair: If the error came from the ziti CLI, log in again.
+      - case: the error came from the ziti CLI
+        repair: Log in again.
         command: ziti edge login {.host}:{.port} -u {.user|the username}
         if: {only-for: [cli]}
+        for: not enroll
+      - case: the clocks agree and the client does not refresh its token within a minute
+        repair: Re-authenticate it.
         for: not enroll
 
   - id: token-from-the-future
@@ -248,10 +261,14 @@ reasons:
       - cause: The validating host's clock is behind, or the issuer's is ahead.
         check: compare `timedatectl` on both.
     steps:
-      - repair: Check both clocks and enable NTP time synchronization.
-        command: '@show-clock; sudo timedatectl set-ntp true'
+      - repair: Enable NTP time synchronization.
+        command: sudo timedatectl set-ntp true
         run-on: both hosts
         warning: a large clock change can expire API sessions on that host.
+      - confirm: Confirm that the clocks agree.
+        command: '@show-clock'
+        expect: the same time on both.
+        run-on: both hosts
 
   - id: token-not-trusted
     summary: token could not be verified
@@ -298,9 +315,12 @@ reasons:
     steps:
       - check: For an enrollment token, check that its URL serves the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA as the issuer.
         run-on: '{.at|the affected host}'
-      - repair: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
-      - repair: Issue a new enrollment token, or re-authenticate to get a new access token.
+      - case: a proxy or load balancer terminates TLS
+        repair: Switch it to TLS passthrough.
+      - case: otherwise
+        repair: Issue a new enrollment token, or re-authenticate to get a new access token.
 
   - id: second-factor-due
     summary: MFA posture check requires a new code
@@ -361,13 +381,19 @@ reasons:
       - cause: A manual edit introduced a syntax error or a value of the wrong type.
         check: run `jq empty <file>`.
     steps:
-      - check: If the message names a URL, inspect its response.
+      - case: the message names a URL
+        check: Inspect its response.
         command: '@curl -ki {.url|the URL}'
+        expect: JSON. An HTML page comes from a proxy or the wrong server.
         run-on: '{.at|the affected host}'
-      - check: If the message names a file, check its size and syntax.
-        command: ls -l {.file}; jq empty {.file}
+      - case: the message names a file
+        check: Check its size and syntax.
+        command: |-
+          ls -l {.file}
+          jq empty {.file}
+        expect: a size of 0, or the line of the syntax error.
         run-on: '{.at|the affected host}'
-      - repair: Correct the URL, or restore the file from a backup.
+      - repair: Correct the URL or the file, or restore the file from a backup.
         warning: copy the corrupt file first; an identity file may hold the only copy of a private key.
 
   - id: yaml-malformed

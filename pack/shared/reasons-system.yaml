@@ -42,11 +42,13 @@ reasons:
         for: outbound
       - check: Check who has access to the path.
         command: sudo namei -l {.path}
+        expect: the process's user can enter each directory and use the file. If so, suspect SELinux or AppArmor.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
         for: not listen-tcp or outbound or no-path
       - check: Check the service's user and capabilities.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
+        expect: the user that needs access. An empty `User=` means root.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
         for: not listen-tcp or outbound
@@ -60,10 +62,13 @@ reasons:
           change only this application's files, never system directories. Do not make a private key world-readable.
         if: {only-for: [linux, macos]}
         for: not not-a-file
-      - repair: >-
-          If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
-          existing capabilities, and restart.
-        command: 'sudo systemctl edit {.unit|the systemd unit, such as ziti-router} && @restart {.unit|the systemd unit, such as ziti-router}'
+      - repair: If the port is below 1024, add this capability to the service, and restart it.
+        command: |-
+          sudo systemctl edit {.unit|the systemd unit, such as ziti-router} &&
+          @restart {.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: '{.at|the affected host}'
         warning: restarting drops all connections through this process.
         if: {only-for: [linux]}
@@ -92,15 +97,17 @@ reasons:
     steps:
       - check: List the directory.
         command: sudo ls -laH {.dir|the directory}
+        expect: the file, perhaps under another name. A relative path starts at the process's working directory.
         run-on: '{.at|the affected host}'
-      - check: If the path is relative, check the service's working directory.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory
-        run-on: '{.at|the affected host}'
-        if: {not-text: [open /, stat /, mkdir /]}
-      - repair: If the file is elsewhere, put its absolute path in the configuration or the command.
-        run-on: '{.at|the affected host}'
-      - repair: If the file was deleted, restore it from a backup. A private key cannot be recreated.
-      - repair: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.
+      - case: the file is elsewhere
+        repair: Put its absolute path in the configuration or the command.
+      - case: it exists only outside the container
+        repair: Mount it at that path.
+        if: {only-for: [docker, kubernetes]}
+      - case: the file was deleted
+        repair: Restore it from a backup. A private key cannot be recreated.
+      - case: the file never existed
+        repair: Complete the enrollment or bootstrap rather than creating an empty one.
 
   - id: wrong-kind-of-path
     summary: path is the wrong file type
@@ -120,18 +127,19 @@ reasons:
       - cause: The setting names a directory instead of a file inside it.
     steps:
       - check: Check what exists at the path, on the host itself.
-        command: ls -ld {.path}; ls -la {.path}
+        command: ls -ld {.path}
+        expect: a line that starts with `d` for a directory, or `-` for a file.
         run-on: the affected host
-      - repair: >-
-          If Docker created an empty directory, stop the container, replace the directory with the file and recreate
-          the container.
+      - case: the setting is wrong
+        repair: Correct the path in the configuration.
+      - case: Docker created an empty directory
+        repair: Stop the container, replace the directory with the file and recreate the container.
         command: rmdir {.path}
         run-on: the container host
         warning: >-
           use `rmdir`, not `rm -r`, so that only an empty directory is removed. Recreating the container destroys any
           data outside its volumes.
         if: {only-for: [docker, kubernetes]}
-      - repair: If the setting is wrong, correct the path in the configuration.
 
   - id: already-exists
     summary: file already exists
@@ -149,9 +157,12 @@ reasons:
     steps:
       - check: Check for a second instance.
         command: pgrep -af ziti
+        expect: each process once. If one runs twice, keep only the service's.
         run-on: '{.at|the affected host}'
-      - repair: If the path is a nonempty identity file from an earlier enrollment of the same identity, use it.
-      - repair: If it is a leftover file, move it aside and retry.
+      - case: the path is a nonempty identity file from an earlier enrollment of the same identity
+        repair: Use it.
+      - case: it is a leftover file
+        repair: Move it aside and retry.
         command: mv -n {.path} {.path}.old
         run-on: '{.at|the affected host}'
         warning: do not delete or overwrite it; it may be the only copy of a private key or of other data.
@@ -171,6 +182,7 @@ reasons:
     steps:
       - check: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
+        expect: its path. If it is installed, add its directory to the service's PATH.
         run-on: where the program runs
       - repair: If it is missing, install its package and restart the process.
         warning: restarting drops all connections through this process.
@@ -195,8 +207,9 @@ reasons:
     steps:
       - repair: Wait a minute for any backup or antivirus scan to finish, then retry.
         for: just-began
-      - check: If the error persists, find the process that is using the file.
+      - check: Find the process that is using the file.
         command: sudo fuser -v {.path}
+        expect: its name and PID. No output means that the file is free again.
         run-on: '{.at|the affected host}'
       - repair: If that process is not needed, stop it.
         warning: if it is the live instance, its connections will drop. Stop it cleanly, not with `kill -9`.
@@ -225,9 +238,14 @@ reasons:
         if: {only-for: [linux]}
     steps:
       - check: Find the full file system and its largest directories.
-        command: df -h {.dir,.path}; df -i {.dir,.path}; sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
+        command: |-
+          df -h {.dir,.path}
+          df -i {.dir,.path}
+          sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
+        expect: 100% of the space or the inodes in use. Otherwise, a disk quota is exhausted.
         run-on: '{.at|the affected host}'
-      - repair: If logs or database snapshots fill the disk, trim old logs and move old snapshots to another host.
+      - case: logs or database snapshots fill the disk
+        repair: Trim old logs and move old snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
         run-on: '{.at|the affected host}'
         warning: >-
@@ -235,13 +253,17 @@ reasons:
           export any that you need.
         if: {only-for: [controller]}
         risky: true
-      - repair: If logs or other files that you no longer need fill the disk, delete them.
+      - case: logs or other files that you no longer need fill the disk
+        repair: Delete them.
         run-on: '{.at|the affected host}'
         warning: never delete an identity file or a private key.
         if: {except-for: [controller]}
         risky: true
-      - investigate: Check that the process has recovered and that the files it was writing are intact.
-        command: '@status {.unit|the systemd unit, such as ziti-router}; @log-last {.unit|the systemd unit, such as ziti-router} 50'
+      - case: otherwise
+        repair: Enlarge the volume or the quota.
+      - confirm: Confirm that the process has recovered.
+        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        expect: no new errors about space or corrupt files. If the process has exited, start it.
         run-on: '{.at|the affected host}'
       - prevent: Rotate the logs, and alert on low disk space.
 
@@ -262,19 +284,22 @@ reasons:
         if: {only-for: [linux]}
     steps:
       - investigate: Check the kernel log for disk errors, and list the read-only mounts.
-        command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -O ro
+        command: |-
+          sudo dmesg | grep -i "remount\|i/o error"
+          findmnt -O ro
+        expect: no disk errors if a mount option or a systemd sandbox is the cause.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - repair: >-
-          If there are disk errors, stop the process, copy its data elsewhere, replace the disk and start it again.
+      - case: there are disk errors
+        repair: Stop the process, copy its data elsewhere, replace the disk and start it again.
         command: '@stop {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
         if: {only-for: [controller, router]}
-      - repair: If there are no disk errors, make the path writable for the process, or configure one that is.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p ProtectSystem -p ReadWritePaths
+      - case: there are no disk errors
+        repair: Configure a writable path, mount this one read-write, or add it to the unit's `ReadWritePaths`.
         run-on: '{.at|the affected host}'
 
   - id: disk-error
@@ -297,24 +322,29 @@ reasons:
         check: run `findmnt -T <path>`.
     steps:
       - investigate: Check the system log for disk errors.
-        command: sudo dmesg | tail -50; findmnt -T {.path}
+        command: |-
+          sudo dmesg | tail -50
+          findmnt -T {.path}
+        expect: errors that name the disk or the network file system of that path.
         run-on: '{.at|the affected host}'
-      - repair: Stop the process.
-        command: '@stop {.unit|the systemd unit, such as ziti-router}'
+      - repair: Stop the process, and copy its data to a healthy disk.
+        command: |-
+          @stop {.unit|the systemd unit, such as ziti-router} &&
+          sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: >-
           in a cluster, confirm first that the remaining voters have quorum. Stopping drops the controller's
-          connections.
+          connections. Do not repair the file system before making this copy; a repair can delete corrupt files.
         if: {only-for: [controller]}
-      - repair: Stop the process.
-        command: '@stop {.unit|the systemd unit, such as ziti-router}'
+      - repair: Stop the process, and copy its data to a healthy disk.
+        command: |-
+          @stop {.unit|the systemd unit, such as ziti-router} &&
+          sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
-        warning: stopping drops its connections.
+        warning: >-
+          stopping drops its connections. Do not repair the file system before making this copy; a repair can delete
+          corrupt files.
         if: {except-for: [controller]}
-      - repair: Copy the process's data to a healthy disk.
-        command: sudo cp -aH {.datadir|the data directory} {.other-disk}/
-        run-on: '{.at|the affected host}'
-        warning: do not repair the file system before making this copy; a repair can delete corrupt files.
       - repair: >-
           Test the disk and replace it if it is failing. Then start the process, keeping its data off network file
           systems.
@@ -339,17 +369,20 @@ reasons:
         check: run `sysctl fs.inotify`.
         if: {only-for: [linux]}
     steps:
-      - prevent: "Raise the limit: set `LimitNOFILE=262144` under `[Service]`, or a container's `nofile` ulimit."
+      - prevent: Raise the limit. For a container, set its `nofile` ulimit instead.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Service]
+          LimitNOFILE=262144
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
       - repair: Restart the process, which frees its descriptors and applies any new limit.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
-      - investigate: >-
-          Count the process's descriptors over the next hours. If the number only grows, connections are leaking.
+      - confirm: Count the process's descriptors now and in a few hours.
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
+        expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'
 
   - id: file-watch-limit

@@ -22,14 +22,25 @@ reasons:
       - cause: The chain file starts with a different certificate, such as the CA.
         check: the leaf certificate must come first.
     steps:
-      - check: Compare the public keys, which must be identical.
-        command: sudo openssl x509 -noout -pubkey -in {.cert|the certificate}; sudo openssl pkey -pubout -in {.key}
+      - check: Compare the public keys of the certificate and the private key.
+        command: |-
+          sudo openssl x509 -noout -pubkey -in {.cert|the certificate}
+          sudo openssl pkey -pubout -in {.key}
+        expect: the same key twice, if the files belong together.
         run-on: '{.faulty-peer|the host that owns the key pair}'
-      - repair: If they differ, restore the matching file from a backup or the last renewal, and restart the process.
+      - case: the certificate file starts with a CA
+        repair: Put the node's own certificate first, and restart the process.
+      - case: the matching file still exists
+        repair: Restore it from a backup or the last renewal, and restart the process.
         run-on: '{.faulty-peer|the host that owns the key pair}'
         warning: >-
           move the old key aside instead of overwriting it; another certificate may depend on it. Restarting drops the
           process's connections.
+      - case: otherwise
+        repair: Reissue a controller's certificate. For a router, use `zlog rules show recipe-enrol-router` instead.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA and SANs. A router is offline until its enrollment completes.
+        risky: true
 
   - id: not-tls
     summary: TLS and plaintext protocol mismatch
@@ -57,6 +68,7 @@ reasons:
         if: {only-for: [controller, router]}
       - check: If this is a client, check whether the target port serves TLS.
         command: openssl s_client -connect {.host}:{.port} </dev/null
+        expect: a certificate if the port needs `https://` or `tls:`, and `wrong version number` if it serves plaintext.
         run-on: '{.at|the affected host}'
       - repair: Correct the scheme or port in the client's configuration.
 
@@ -90,14 +102,19 @@ reasons:
         if: {text: [handshake failure], state: tls-fails}
     steps:
       - check: Check that the server accepts TLS 1.2 or TLS 1.3.
-        command: openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null; openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
+        command: |-
+          openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null
+          openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
+        expect: a certificate for each version that it accepts.
         run-on: the client
         for: tls-fails
-      - repair: Upgrade the older client or server.
-      - repair: >-
-          If the server is too restrictive, set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
+      - case: an OpenZiti server accepts only one
+        repair: Set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
         run-on: the server
-        warning: do not allow versions older than TLS 1.2, which are insecure. Restarting drops the server's connections.
+        warning: >-
+          do not allow versions older than TLS 1.2, which are insecure. Restarting drops the server's connections.
+      - case: otherwise
+        repair: Upgrade the older client or server.
 
   - id: tls-error-there
     summary: peer aborted the TLS handshake
@@ -124,10 +141,12 @@ reasons:
     steps:
       - investigate: Find the reason in the peer's log at that time.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        expect: a handshake error. `not handler for requested protocols` means that the dialed port is wrong.
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
       - check: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
+        expect: the peer's own certificate. Otherwise, correct the address, or make the proxy pass TLS through.
         run-on: '{.at|the affected host}'
         for: tls-fails
 
@@ -158,6 +177,7 @@ reasons:
           Test the port with the expected protocol: `ziti-ctrl` for a control channel, `ziti-link` for a link,
           `ziti-edge` for an SDK client or `h2` for the API.
         command: openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} </dev/null
+        expect: that protocol after `ALPN protocol:`.
         run-on: the dialing host
         for: tls-fails
       - repair: Correct the port on the dialing node, or switch the proxy to TLS passthrough.
@@ -178,7 +198,7 @@ reasons:
         check: look at the remote address.
     steps:
       - check: Test an alternate path, using a different cable or bypassing the VPN or proxy.
-      - repair: Temporarily disable offloading to test the network adapter.
+      - repair: If the errors occur on every path, temporarily disable offloading to test the network adapter.
         command: sudo ethtool -K {.interface} gro off tso off
         run-on: '{.at|the affected host}'
         warning: this can briefly interrupt the network and raises CPU use.
@@ -219,19 +239,26 @@ reasons:
         for: location-scheme-not
       - repair: Set `key` in the `identity` section to the path of the certificate's private key.
         for: key-specified-for
-      - check: Check that one file starts with `CERTIFICATE` and the other with `PRIVATE KEY`, without `ENCRYPTED`.
+      - check: Read the first lines of the certificate and the key.
         command: sudo head -1 {.cert|the certificate} {.key}
+        expect: '`CERTIFICATE` and then `PRIVATE KEY`, without `ENCRYPTED`.'
         run-on: '{.at|the affected host}'
-      - repair: If the paths are swapped or wrong, correct the configuration and start the process.
+        for: not location-scheme-not or key-specified-for
+      - case: the paths are swapped or wrong
+        repair: Correct the configuration and start the process.
         run-on: '{.at|the affected host}'
-      - repair: If the key is encrypted, create a decrypted copy and point the configuration at it.
-        command: >-
-          sudo sh -c 'umask 077; openssl pkey -in "$1" -out "$1.plain" && chown "$2:" "$1.plain"' sh {.key}
-          {.user|the username}
+        for: not location-scheme-not or key-specified-for
+      - case: a file is empty or corrupt
+        repair: Restore it from a backup.
+        for: not location-scheme-not or key-specified-for
+      - case: the key is encrypted
+        repair: Create a decrypted copy and point the configuration at it.
+        command: sudo sh -c 'umask 077; openssl pkey -in "$1" -out "$1.plain" && chown "$2:" "$1.plain"' sh {.key} {.user|the username}
         run-on: '{.at|the affected host}'
         warning: >-
           anyone who can read the copy can impersonate this node, so restrict it to the service account. Keep the
           original.
+        for: not location-scheme-not or key-specified-for
 
   - id: identity-certificate-inline
     summary: inline certificate cannot be replaced
@@ -266,10 +293,14 @@ reasons:
         check: the errors stop when the transfer ends.
     steps:
       - investigate: Check the peer's load and its log at that time.
-        command: 'uptime; @log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        command: |-
+          uptime
+          @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
+        expect: a load below the number of CPUs, and no errors.
         run-on: "{.peer|the peer's host}"
       - check: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
+        expect: 0% packet loss.
         run-on: '{.at|the affected host}'
       - prevent: Reduce the load on any saturated host or network.
         warning: do not restart the peer just for this; all of its clients would reconnect at once.
@@ -292,13 +323,33 @@ reasons:
         check: run `date -u`.
       - cause: The device slept or changed networks, in which case it recovers within a minute.
     steps:
-      - check: Check the issuer and dates of the server's certificate.
-        command: '@inspect-certificate {.host} {.port}'
-        run-on: the client
+      - check: Inspect the server's certificate.
+        recipe: recipe-inspect-served-certificate
         for: tls-fails
-      - repair: >-
-          If the certificate has expired, renew it. If a proxy or antivirus product issued it, exempt the address from
-          TLS inspection.
+      - case: a proxy or antivirus product issued it
+        repair: Exempt the address from TLS inspection.
+        for: tls-fails
+      - case: a controller's certificate has expired
+        repair: Renew it.
+        command: zlog rules show recipe-renew-certificates
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [dialing link, channel.c, edge router]}
+        for: tls-fails
+      - case: a controller's certificate is missing the name, or you issued it yourself
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep its CA and its other SANs.
+        if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
+        for: tls-fails
+      - case: a router's certificate has expired or is missing the name
+        repair: List the name in `edge.csr.sans`, and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: the router is offline until the enrollment completes.
+        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
+        for: tls-fails
+        risky: true
+      - case: it is valid
+        repair: Check the client's clock, and whether its own certificate has expired. The server's log has the reason.
         for: tls-fails
 
   - id: connect-timed-out-in-c-client
@@ -319,12 +370,18 @@ reasons:
     steps:
       - check: Check that the address and port are reachable.
         command: '@test-port {.host} {.port}'
+        expect: a timeout. If it connects, the peer was overloaded or the outage is over.
         run-on: the client
         for: connect-fails
-      - repair: If the address is correct but unreachable, open the port in the firewalls on the path.
+      - case: the peer's host is down
+        repair: Start it.
+        for: connect-fails
+      - case: the address is outdated or private
+        repair: Correct the peer's advertised address.
+        warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.
+        for: connect-fails
+      - case: the address is correct but unreachable
+        repair: Open the port in the firewalls on the path.
         warning: open only this port, and only to the addresses that need it.
         for: [connect-fails, not loopback]
         risky: true
-      - repair: If the address is wrong, correct the peer's advertised address.
-        warning: in 1.4 and later, a controller or router exits if its advertised address is not in its SANs.
-        for: connect-fails

@@ -40,7 +40,12 @@ verbs:
   - {verb: "ziti edge login", max: 1}
   - {verb: "ziti edge create ca", min: 2, max: 2}
   - {verb: "ziti edge create edge-router", min: 1, max: 1, flags: [-o]}
-  - {verb: "ziti edge create identity", min: 1, max: 1}
+  - {verb: "ziti edge create identity", min: 1, max: 1, flags: [-a, -o]}
+  - {verb: "ziti edge create config", min: 2, max: 3, flags: [-f]}
+  - {verb: "ziti edge update service", min: 1, max: 1, flags: [--configs]}
+  - {verb: "ziti edge delete terminator", min: 1, max: -1}
+  - {verb: "ziti edge list service terminators", min: 1, max: 2}
+  - {verb: "ziti edge list service service-policies", min: 1, max: 2}
   - {verb: "ziti edge create service-policy", min: 2, max: 2, flags: [--identity-roles, --service-roles]}
   - {verb: "ziti edge list auth-policies", max: 1, flags: [-j]}
   - {verb: "ziti edge list authenticators", max: 1, flags: [-j]}
