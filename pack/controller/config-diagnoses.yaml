@@ -343,7 +343,7 @@ diagnoses:
         command: zlog rules show recipe-move-member
         if: {known: change.irreplaceable}
       - case: the move was a mistake
-        repair: Restore the old address, {change.old}, and restart the controller.
+        repair: Restore the old address, {change.old}, restart the controller and stop here.
         run-on: '{change.member}'
         if: {known: change.leader, unknown: change.irreplaceable}
       - repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
@@ -351,14 +351,12 @@ diagnoses:
           if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
         if: {unknown: change.leader}
-      - case: otherwise
-        repair: Transfer leadership to another voter, because a leader cannot add itself again.
+      - repair: Transfer leadership to another voter, because a leader cannot add itself again.
         command: '@cluster transfer-leadership'
         run-on: '{change.member}'
         warning: writes fail for a few seconds.
         if: {known: change.leads}
-      - case: otherwise
-        recipe: recipe-move-member
+      - recipe: recipe-move-member
         with:
           do: Add {change.member} again at its new address, which its certificate's SANs must include. It keeps its data.
           node: '{change.member}'

@@ -48,7 +48,7 @@ signatures:
     steps:
       - check: Look for an earlier, unexpired certificate that has the SPIFFE ID.
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
-        expect: a future date, and a `spiffe://` URI that ends in `/controller/<id>`.
+        expect: a future date, and a `spiffe://` URI that names this controller.
         run-on: the controller's host
       - recipe: recipe-keep-certificates
       - case: you find one
