@@ -104,7 +104,12 @@ def confirms(case):
 
 def position(step, text):
     """Return where a step appears in the words of an answer, or -1. The answer may rephrase its beginning."""
-    own = words(step["do"]).split()
+    own = words(step["do"])
+    if condition := words(step.get("case", "")):  # it is printed once, and a host may follow it
+        if condition not in words(text):
+            return -1
+        own = own.partition(condition)[2] or own
+    own = own.split()
     return max(words(text).rfind(" ".join(part)) for part in (own[:9], own[1:10], own[-9:]) if part)
 
 
@@ -122,8 +127,10 @@ def plan(case):
     hidden = [step for step in steps if step.get("purpose") == "repair" and step not in shown]
     if steps and not shown and len(steps) == len(lead["remediation"]):
         yield "no steps", case.failing.headline
-    elif hidden and shown and shown[-1].get("purpose") == "confirm":
-        before = words(text)[position(shown[0], text) : position(shown[-1], text)]
+    elif hidden and shown:
+        body = words(re.split(r"^Run with ", text, flags=re.M)[0])  # the footer excuses nothing
+        end = position(shown[-1], text) if shown[-1].get("purpose") == "confirm" else None
+        before = body[position(shown[0], text) : end]
         if not re.search(
             r"(more|further|other|remaining) (\w+ )?(step|repair)|verbose (for|shows|lists|to see)",
             before,
@@ -131,7 +138,7 @@ def plan(case):
             yield "repair skipped", hidden[0]["do"]
     known = case.failure.value_names
     for step in shown:
-        command = step.get("command", "")
+        command = f"{step.get('command', '')} {step.get('write', '')}".strip()
         if "validate router-" in command and case.program.name == "router" and "router" in blanks(command):
             yield "placeholder", f"the startup line has the router's ID: {command}"
         for name in sorted(known & blanks(command)):

@@ -42,7 +42,7 @@ def linux_commands(answer):
     for step in answer.lead["remediation"] if answer.lead else []:
         command = step.get("command", "")
         is_elsewhere = re.search("controller|router|hosting|server", step.get("machine", ""))
-        if not is_elsewhere and LINUX_COMMAND.search(f"{command}\n{step['do']}"):
+        if not is_elsewhere and LINUX_COMMAND.search(f"{command}\n{step['do']}\n{step.get('expect', '')}"):
             yield "Linux command", command or step["do"]
 
 
