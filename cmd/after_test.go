@@ -38,12 +38,19 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 	}
 	run(exitFound, "diagnose", copyLines(t, log, 1, 290), "-o", old)
 	run(exitOK, "bundle", copyLines(t, log, 1, 290), "-o", ticket)
+	before := copyLines(t, log, 1, 290)
+	dir := filepath.Dir(before)
+	nested := filepath.Join(dir, "new-logs")
+	must(t, os.Rename(filepath.Dir(copyLines(t, log, 291, 400)), nested))
 	for _, c := range []struct {
 		name, earlier, log, want string
 		code                     int
 	}{
 		{"recovery is logged", old, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
 		{"earlier report in a bundle", ticket, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
+		{"earlier log", before, log, "✔ Resolved: ", exitOK},
+		{"earlier logs by a pattern", filepath.Join(dir, "*.log"), log, "✔ Resolved: ", exitOK},
+		{"newer logs among the earlier", dir, nested, "✔ Resolved: ", exitOK},
 		{"complete log", old, log, "ctrl1 applied a Raft entry", exitOK},
 		{"errors continue", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
 		{"no newer lines", old, copyLines(t, log, 1, 290), "Export the current logs.", exitError},
@@ -55,8 +62,10 @@ func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 			}
 		})
 	}
-	if _, errs, code := zlog(t, "", "diagnose", "--after", log, log); code != exitError || !strings.Contains(errs, "not a zlog JSON report or bundle") {
-		t.Errorf("a log was accepted as a report: %d %s", code, errs)
+	for _, broken := range []string{copyLines(t, old, 1, 200), copyLines(t, old, 1, 1)} {
+		if _, errs, code := zlog(t, "", "diagnose", "--after", broken, log); code != exitError || !strings.Contains(errs, "not a zlog JSON report or bundle") {
+			t.Errorf("a truncated report was accepted: %d %s", code, errs)
+		}
 	}
 }
 

@@ -48,6 +48,8 @@ logs are included. Files that are neither logs nor evidence are left out and lis
 		RunE: func(cc *cobra.Command, args []string) error { return e.writeBundle(cc, in, x, bf, args) },
 	}
 	in.register(e, c)
+	in.registerInstallation(c)
+	groupFlags(c.Flags(), inputGroup, "installation")
 	x.register(c)
 	e.addRedactionVerbosityFlags(c)
 	f := c.Flags()

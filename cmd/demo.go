@@ -33,6 +33,7 @@ Use --save to write the logs to a directory and try other commands on them.`,
 	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this directory instead of diagnosing them")
 	e.addVerbosityFlags(c, "the headline", "every step, the reasoning, the timeline and more evidence")
 	c.Flags().StringVar(&in.zitiVersion, "ziti-version", "", "`VERSION` show the steps for this OpenZiti version")
+	in.registerInstallation(c)
 	_ = c.MarkFlagDirname("save")
 	c.RunE = func(cc *cobra.Command, _ []string) error {
 		names, err := fs.Glob(e.pack, demoLogs+"/*.log")
@@ -57,6 +58,9 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		}
 		o, err := a.Analyze(cc.Context(), sources, nil)
 		if err != nil {
+			return err
+		}
+		if err := validateInstalledNodes(a.Installations, o.Result); err != nil {
 			return err
 		}
 		if err := e.writeReports([]output{{format: "text"}}, o.Result); err != nil || e.quiet {

@@ -13,6 +13,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/internal/report"
 	"zlog/parser"
 	"zlog/rules"
@@ -24,6 +25,8 @@ const (
 	maxExplainedBytes = 1 << 20 // per line
 	maxCombinedLines  = 20      // longer input is only explained line by line
 )
+
+var errNoNodes = errors.New("--installation NODE=TYPE needs whole logs; for a message, give only the TYPE")
 
 func explainCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
@@ -46,12 +49,17 @@ needs the paths that the answer was given.`,
   journalctl -u ziti-router -n 5 -o cat | zlog explain`,
 		ValidArgsFunction: e.completeIDs(""),
 	}
-	new(inputFlags).registerZone(c)
+	in := &inputFlags{}
+	in.registerZone(c)
+	in.registerInstallation(c)
 	formats := addOutputFlags(c, "text", "text", "json")
 	e.addVerbosityFlags(c, "the headline", "every cause, related messages and the whole log line")
 	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
+			return err
+		}
+		if e.installations, err = in.parseInstallations(set); err != nil {
 			return err
 		}
 		if len(outs) > 1 {
@@ -111,6 +119,9 @@ func isUnknownErrorID(id string) bool {
 func (e *env) explainPositions(
 	ctx context.Context, set *rules.Set, positions []position, paths []string, format string,
 ) error {
+	if len(e.installations.ByNode) > 0 {
+		return errNoNodes
+	}
 	e.readsLogs = true
 	read := ruletest.NewParseFunc(ctx, nil)
 	for i, p := range positions {
@@ -122,7 +133,7 @@ func (e *env) explainPositions(
 		if in.Meaning == nil {
 			in = set.Interpret(record.Text, read)
 		}
-		x := newExplanation(i+1, in)
+		x := e.explainInstalled(set, i+1, in)
 		x.Record = &report.Record{Source: record.Source, Line: record.Line, Text: record.Text}
 		if err := e.writeExplanation(x, format, i > 0); err != nil {
 			return err
@@ -136,6 +147,7 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 	extraRules, _ := c.Flags().GetStringSlice("rules")
 	zones, _ := c.Flags().GetStringArray("zone")
 	in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true, rules: extraRules, zones: zones}
+	in.installations, _ = c.Flags().GetStringArray("installation")
 	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 	if err != nil {
 		return err
@@ -170,7 +182,7 @@ func (e *env) explainFinding(c *cobra.Command, set *rules.Set, id string, paths 
 
 // explainID explains an ID, which is on the given line of the input.
 func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format string, separate bool) error {
-	x := newExplanation(line, rules.Interpretation{Meaning: d.Meaning})
+	x := e.explainInstalled(set, line, rules.Interpretation{Meaning: d.Meaning})
 	x.ID, x.Kind = d.ID, d.Kind
 	if format == "json" || e.quiet || d.Kind == catalog.KindReason || d.Kind == catalog.KindFault {
 		return e.writeExplanation(x, format, separate)
@@ -179,7 +191,7 @@ func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format
 		fmt.Fprintln(e.out)
 	}
 	if d.Kind == catalog.KindRecipe {
-		procedure := set.Procedure(set.Recipe(d.ID), rules.Target{})
+		procedure := set.Procedure(set.Recipe(d.ID), rules.Target{Installation: e.installations.All})
 		return report.Procedure(e.out, procedure, e.textOptions())
 	}
 	return report.Rule(e.out, set, d.ID, e.textOptions())
@@ -188,6 +200,9 @@ func (e *env) explainID(set *rules.Set, line int, d *catalog.Description, format
 // explainLines explains each line of the input, and then what the lines show together. In JSON there is one object per
 // line of input.
 func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, format string) error {
+	if len(e.installations.ByNode) > 0 {
+		return errNoNodes
+	}
 	read := ruletest.NewParseFunc(ctx, nil)
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxExplainedBytes)
@@ -210,13 +225,13 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 			return fmt.Errorf("%s is an error that no rule matches; add the logs to see it: zlog explain %[1]s PATH",
 				text)
 		}
-		x := newExplanation(n, set.Interpret(text, read))
+		x := e.explainInstalled(set, n, set.Interpret(text, read))
 		if !x.Known && strings.Contains(text, "-") && rules.IsID(text) {
 			x.Hint = set.SuggestID(text)
 		}
 		if combined = nil; len(lines) < maxCombinedLines {
 			lines, ids = append(lines, scanner.Text()), append(ids, x.ID)
-			combined = diagnoseTogether(ctx, set, lines, ids)
+			combined = e.diagnoseTogether(ctx, set, lines, ids)
 		}
 		if combined != nil {
 			x.Diagnosis = &combined.Diagnoses[0]
@@ -250,7 +265,7 @@ func (e *env) writeExplanation(x *report.Explanation, format string, separate bo
 
 // diagnoseTogether analyzes lines as a log. It returns nil unless that finds a problem other than the explained rules.
 // A single line is treated as a list of phrases.
-func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []string) *diagnosis.Result {
+func (e *env) diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []string) *diagnosis.Result {
 	text := strings.Join(lines, "\n")
 	if len(lines) == 1 && !strings.ContainsAny(text, "{[=") {
 		text = strings.NewReplacer(", ", "\n", "; ", "\n", "|", "\n").Replace(text)
@@ -258,7 +273,7 @@ func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []st
 	if !strings.Contains(text, "\n") {
 		return nil
 	}
-	run := analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
+	run := analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits(), Installations: e.installations}
 	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text+"\n"), run.Limits)
 	o, err := run.Analyze(ctx, sources, nil)
 	if err != nil || o.Result.Verdict != diagnosis.Problem {
@@ -268,6 +283,13 @@ func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []st
 		return nil
 	}
 	return o.Result
+}
+
+// explainInstalled converts an interpretation for output, with the commands that --installation asks for.
+func (e *env) explainInstalled(set *rules.Set, line int, in rules.Interpretation) *report.Explanation {
+	x := newExplanation(line, in)
+	x.Steps = append([]diagnosis.Step{}, plan.ForInstallation(set, x.Steps, e.installations.All)...)
+	return x
 }
 
 // newExplanation converts an interpretation for output.

@@ -16,16 +16,16 @@ import (
 
 // givenInput says how a suggested zlog command reads the input of this run again.
 type givenInput struct {
-	arguments string // quoted for a shell; "" if the input cannot be named
-	paths     string // the arguments without flags
-	note      string // a sentence on what the user must add
+	plan.Input
+	paths string // the arguments without flags
 }
 
 // newGivenInput describes the paths, with the flags that decide how they are read.
 func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput {
 	if in.store.from != "" { // its flags can hold credentials
-		return givenInput{arguments: `--from "${STORE:?the URL of the log store}"`,
-			note: "Add the same store flags and time range after --from."}
+		return givenInput{Input: plan.Input{
+			Arguments: "--from <url>", Note: "Add the same store flags and time range after --from.", Transient: true,
+		}}
 	}
 	var given givenInput
 	var words []string
@@ -37,11 +37,11 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		isCommand := func(sub *cobra.Command) bool { return sub.Name() == path || sub.HasAlias(path) }
 		switch {
 		case path == "-":
-			given.note = "Pipe the same logs into the command."
+			given.Note, given.Transient = "Pipe the same logs into the command.", true
 			words = append(words, path)
 			continue
 		case err == nil && !info.IsDir() && !info.Mode().IsRegular(), strings.HasPrefix(path, "/dev/fd/"):
-			return givenInput{} // it can be read only once
+			return givenInput{Input: plan.Input{Transient: true}} // it can be read only once
 		case strings.HasPrefix(path, "-") || slices.ContainsFunc(c.Root().Commands(), isCommand):
 			path = "./" + path
 		}
@@ -51,6 +51,7 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		words = []string{all}
 	}
 	given.paths = strings.Join(words, " ")
+	given.After = afterFlags(words)
 	addFlag := func(name string, values ...string) {
 		for _, value := range values {
 			if value != "" {
@@ -60,13 +61,25 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	}
 	addFlag("--since", in.since)
 	addFlag("--until", in.until)
+	forBoth := len(words) // the time range would also cut the newer logs
 	addFlag("--zone", in.zones...)
 	addFlag("--date-order", in.limits.Dates.Order)
 	if slices.Contains(words, "") { // no quoting is safe
 		return givenInput{}
 	}
-	given.arguments = strings.Join(words, " ")
+	given.Arguments = strings.Join(words, " ")
+	given.After = strings.Join(append([]string{given.After}, words[forBoth:]...), " ")
 	return given
+}
+
+// afterFlags gives each path, which is a shell word, to --after. A pattern is left for zlog to expand, because the
+// flag would take only the first match.
+func afterFlags(paths []string) string {
+	flags := "--after " + strings.Join(paths, " --after ")
+	if dir, isPattern := strings.CutSuffix(flags, "*.log"); isPattern {
+		return dir + `"*.log"`
+	}
+	return flags
 }
 
 // maxListedPaths is how many paths a suggested command lists even if one word would do.
@@ -88,7 +101,7 @@ func oneWordFor(paths []string) string {
 		return slices.Equal(found, cleaned)
 	}
 	absolute, _ := filepath.Abs(dir)
-	working, _ := os.Getwd() // the steps write before.json and after/ there
+	working, _ := os.Getwd() // the steps write new-logs/ there
 	word := rules.ShellQuote(dir + "/")
 	switch isHidden := strings.HasPrefix(filepath.Base(cleaned[0]), "."); {
 	case word == "" || dir[0] == '-' || isHidden:
@@ -104,17 +117,18 @@ func oneWordFor(paths []string) string {
 // fillSteps returns a copy of r whose commands name the input. The copy must not be redacted and shared.
 func (g givenInput) fillSteps(r *diagnosis.Result) *diagnosis.Result {
 	filled := *r
-	filled.Diagnoses = slices.Clone(r.Diagnoses)
-	for i := range filled.Diagnoses {
-		g.fillFinding(&filled.Diagnoses[i])
+	filled.Diagnoses, filled.Inconclusive = slices.Clone(r.Diagnoses), slices.Clone(r.Inconclusive)
+	for _, list := range [][]diagnosis.Diagnosis{filled.Diagnoses, filled.Inconclusive} {
+		for i := range list {
+			g.fillFinding(&list[i])
+		}
 	}
 	return &filled
 }
 
 // fillFinding gives d, which may be nil, a copy of its steps whose commands name the input.
 func (g givenInput) fillFinding(d *diagnosis.Diagnosis) {
-	if d == nil || g.arguments == "" {
-		return
+	if d != nil {
+		plan.NameInput(d, g.Input)
 	}
-	plan.NameInput(d, g.arguments, g.note)
 }

@@ -21,21 +21,20 @@ func TestGivenInput_StepsNameIt(t *testing.T) {
 	t.Parallel()
 	dir := savedDemo(t, "quokka; logs")
 	first := filepath.Join(dir, "ctrl1.log")
-	second, err := os.ReadFile(filepath.Join(dir, "ctrl2.log"))
-	must(t, err)
+	second := filepath.Join(dir, "ctrl2.log")
 	for want, args := range map[string][]string{
-		"'" + dir + "'":            {dir},
-		"'" + dir + "' --zone UTC": {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
-		"'" + first + "' -":        {first, "-"},
-		`"${LOGS:?}"`:              {savedDemo(t, "it's $HOME")},
+		"'" + dir + "'":                            {dir},
+		"'" + dir + "' --zone UTC":                 {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
+		"'" + first + "' --after '" + second + "'": {first, second},
+		"<logs>": {savedDemo(t, "it's $HOME")},
 	} {
-		if out, _, _ := zlog(t, string(second), args...); !strings.Contains(out, "zlog -o before.json "+want+";") {
+		if out, _, _ := zlog(t, "", args...); !strings.Contains(out, "zlog new-logs/ --after "+want+"\n") {
 			t.Errorf("%q: no step reads %s:\n%s", args, want, out)
 		}
 	}
-	out, _, _ := zlog(t, "", "report", dir, "-o", "json")
-	if strings.Contains(out, "quokka") || !strings.Contains(out, "${LOGS:?") {
-		t.Errorf("a redacted report must have a variable in place of the path:\n%s", out)
+	out, _, _ := zlog(t, "", "report", dir, "-o", "markdown")
+	if strings.Contains(out, "quokka") || !strings.Contains(out, "--after <logs>") {
+		t.Errorf("a redacted report must have a placeholder in place of the path:\n%s", out)
 	}
 }
 

@@ -20,6 +20,7 @@ import (
 	"zlog/internal/base/panics"
 	"zlog/internal/base/textutil"
 	"zlog/internal/input/fileio"
+	"zlog/rules"
 )
 
 // The exit codes. After a signal, zlog follows the shell convention of 128 plus the signal number: 130 for Ctrl-C.
@@ -54,6 +55,8 @@ type env struct {
 
 	// versionIfEmpty is set for a lone -v, which means --verbose if logs are piped in and --version otherwise.
 	versionIfEmpty bool
+
+	installations rules.GivenInstallations // for explain
 }
 
 // errAlreadyReported ends a command with exit code 2 after it has printed its own error message.

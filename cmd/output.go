@@ -299,7 +299,7 @@ func (e *env) writeReports(outs []output, r *diagnosis.Result) error {
 		return err
 	}
 	r = e.input.fillSteps(r)
-	advice := "zlog report " + cmp.Or(e.input.arguments, "PATH...") + " -o FILE"
+	advice := "zlog report " + cmp.Or(e.input.Arguments, "PATH...") + " -o FILE"
 	return e.writeOutputsWithAdvice(outs, advice, func(format string) error {
 		if err := reportWriters[format](e.out, report.Page{Result: r}, e.textOptions()); err != nil {
 			return fmt.Errorf("-o %s: %w", format, err)

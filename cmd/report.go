@@ -39,7 +39,7 @@ names are redacted by default; see --level. The same logs always produce the sam
   zlog report logs/ -o sarif=results.json --level strict`,
 	}
 	in.register(e, c)
-	in.registerVersion(c)
+	in.registerDeployment(c)
 	x.register(c)
 	e.addRedactionVerbosityFlags(c)
 	formats := addOutputFlags(c, "", reportFormats()...)

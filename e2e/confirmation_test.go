@@ -25,18 +25,17 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 		want        string
 		offersAfter bool
 	}{
-		"a host that logs dials": {firstFinding(t, rejected), "dial billing. Its dials are logged on ", false},
-		"only a client's log":    {first(rejected["client.log"]), "dial billing. A hosting tunneler logs", false},
+		"a host that logs dials": {firstFinding(t, rejected), "incoming connection in the log on ", false},
+		"only a client's log":    {first(rejected["client.log"]), "connecting to billing from ", false},
 		"an error of the CLI":    {first(fromCLI), "running the failed command again", false},
-		"a slow crash loop":      {first("", "testdata/raft/slow-crash-loop"), "without this error", true},
-		"a crash":                {first(crashed), "start and stay up", true},
-		"a running process":      {first("", "testdata/logs/never-initialized"), "does not recur on ctrl1", false},
+		"a slow crash loop":      {first("", "testdata/raft/slow-crash-loop"), "confirm the fix", true},
+		"a crash":                {first(crashed), "has stayed up", false},
 		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "laptop-17 connects to er2", true},
-		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "does not recur.", false},
+		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "confirm", false},
 		"a removed member":       {first("", "testdata/raft/removed-running"), "no longer running", false},
 	} {
 		last := c.finding.Remediation[len(c.finding.Remediation)-1]
-		if !strings.Contains(last.Do, c.want) || strings.Contains(last.Command, "--after") != c.offersAfter {
+		if !strings.Contains(strings.ToLower(last.Do+last.Expect), c.want) || strings.Contains(last.Command, "--after") != c.offersAfter {
 			t.Errorf("%s: the last step is %q, with the command %q", name, last.Do, last.Command)
 		}
 	}

@@ -44,3 +44,13 @@ func TestLineValues_IgnoresClientSourceAddress(t *testing.T) {
 		t.Errorf("got %q, want %q", steps[0].Command, want)
 	}
 }
+
+func TestFillFromLine_ValueAddsNoLineToAFile(t *testing.T) {
+	steps := []RemediationStep{{Do: "Edit.", Write: "  address: {host}\n  port: 1\n"}}
+	for value, want := range map[string]string{"a": "a", "a\ndb: x": "<host>", "a\rdb: x": "<host>", "a\u2028b": "<host>"} {
+		got := (&LineContext{set: newSet()}).fillFromLine(steps, func(string) string { return value })[0].Write
+		if got != "  address: "+want+"\n  port: 1" {
+			t.Errorf("%q: got %q", value, got)
+		}
+	}
+}

@@ -255,6 +255,9 @@ func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Se
 				b.appendCode(&u, indent, item.Write)
 			}
 			b.appendWrapped(&u, indent, item.Check, b.m.styles.plain.Render)
+			if i == len(s.Items)-1 {
+				b.appendWrapped(&u, "", s.Note, b.m.styles.plain.Render)
+			}
 			b.add(u)
 		}
 	}

@@ -187,6 +187,7 @@ func (p *plainSession) printSections(sections []summary.Section) {
 			p.printCommand(label, item.Command)
 			p.printWrapped("%s", sanitize(item.Check))
 		}
+		p.printWrapped("%s", s.Note)
 	}
 }
 

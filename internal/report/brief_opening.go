@@ -68,6 +68,7 @@ func briefSteps(a *summary.Answer) *briefSection {
 	for _, item := range summary.StepItems(a.NextSteps()) {
 		m.writeStep(item)
 	}
+	m.writeParagraphs(summary.Assumption(a.NextSteps()))
 	if m.b.Len() > 0 {
 		s.items = []string{m.b.String()} // one item, because half of a repair can do harm
 	}

@@ -227,6 +227,6 @@ func (tw *termWriter) unknownLine(x *Explanation) {
 	}
 	tw.stepList("Next steps", []diagnosis.Step{
 		{Do: "Paste the whole line if its beginning or end is missing."},
-		{Do: analyze, Command: `zlog "${LOG:?its path}"`},
+		{Do: analyze, Command: "zlog <logs>"},
 	})
 }

@@ -39,6 +39,7 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 		"build":   summary.DescribeBuild,
 		"hops":    HopLabels,
 		"items":   summary.StepItems,
+		"assumed": summary.Assumption,
 	}).ParseFS(pageTemplates, "page/*.html"))
 })
 

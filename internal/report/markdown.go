@@ -81,6 +81,8 @@ type markdownBuilder struct {
 	b        strings.Builder
 	cite     *summary.Citer
 	sections []mdSection
+
+	lastNote string // of a section; it is not repeated
 }
 
 // mdSection marks a point at which the report may be cut.
@@ -307,6 +309,10 @@ func (m *markdownBuilder) writeSections(groups ...[]summary.Section) {
 	for _, s := range slices.Concat(groups...) {
 		m.printf("**%s**\n\n", s.Title)
 		m.writeItems(s)
+		if s.Note != "" && s.Note != m.lastNote {
+			m.lastNote = s.Note
+			m.writeParagraphs(s.Note)
+		}
 	}
 }
 

@@ -193,7 +193,7 @@ func formatSteps(d diagnosis.Diagnosis) string {
 			}
 		}
 	}
-	return strings.TrimSpace(b.String())
+	return strings.TrimSpace(b.String() + summary.Assumption(d.Remediation))
 }
 
 // sourceURI returns the URI of a source: relative to the repository root if its path is relative, and a file URI

@@ -36,6 +36,8 @@ type termWriter struct {
 	proseWidth int  // maximum width of a paragraph
 	color      bool // emit SGR codes
 	started    bool // at least one line has been written
+
+	lastNote string // of a section; it is not repeated
 }
 
 // line writes one line of spans. It does not wrap.

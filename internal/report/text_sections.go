@@ -37,6 +37,11 @@ func (tw *termWriter) sections(sections []summary.Section) {
 				tw.wrapped(indentBy(len(lead)), item.Check, plain)
 			}
 		}
+		if s.Note != "" && s.Note != tw.lastNote {
+			tw.lastNote = s.Note
+			tw.blank()
+			tw.wrapped(indentBy(0), s.Note, dim)
+		}
 	}
 }
 

@@ -9,6 +9,9 @@ installations:
     - {component: router, run-on: "the router(?:'s (?:host|machine))?", commands: ziti-router}
     - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
+  # A dial's error travels from the host through the routers and the controller.
+  relayed: '\[r/|reason=|message\[|[cC]ircuit|dial fabric|dial service|\broute\b'
+  packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent '
   types:
     - id: package
       excludes: PowerShell|Windows
@@ -18,7 +21,10 @@ installations:
     - id: docker
       excludes: PowerShell|Windows
       wrappers: {compose: docker compose, docker-json: docker}
-      pattern: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/'
+      borrows: package # the journald and syslog drivers
+      # The quickstart image keeps its configuration in /persistent.
+      pattern: '(?:^|[\s"\[=:(])(?:/ziti-(?:controller|router|edge-tunnel)/|/persistent/[\w.-]+\.yaml)'
+      lookups: 'lookup \S+ on 127\.0\.0\.11:53'
       tool: docker
       orchestrator: {tool: docker compose, names: {container: '{compose|the Compose service}'}}
       names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
@@ -29,6 +35,8 @@ installations:
       wrappers: {cri: "", kubectl: "", stern: ""}
       labeled: [kubectl] # a timestamp alone may be from `docker logs -t`
       pattern: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)|\b(?:Liveness|Readiness|Startup) probe failed: |Back-off restarting failed container|Error: (?:INSTALLATION|UPGRADE) FAILED: '
+      # A host outside the cluster may be given such a name too, but neither asks the cluster's DNS nor gets an address.
+      lookups: 'lookup \S+\.svc(?:\.cluster\.local)?\.? on [\d.]+\.0\.10:53|\.svc\.cluster\.local\b.*dial tcp \d|dial tcp \d.*\.svc\.cluster\.local\b'
       # Only a deployment's pod has a hash, which has no vowels. The chart names the volume claim after the deployment.
       names:
         pod: '^(.+)$'
@@ -44,6 +52,7 @@ installations:
       unsupported: 'sudo |systemctl|journalctl|nsenter|^(?:[^k].*)?DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
 
     - id: windows
+      desktop: true
       # "No such host is known" is Winsock's wording. Other nodes may relay it, so match only the tunneler's own line.
       pattern: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\]: getaddrinfo\([^)]*\) failed: No such host is known'
       run-on: in PowerShell as administrator
@@ -51,6 +60,7 @@ installations:
       unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$[{(]|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top) |\b(?:dmesg|uptime|resolvectl|firewall-cmd)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
 
     - id: macos
+      desktop: true
       excludes: PowerShell|Windows
       pattern: '/Library/(?:Group Containers|Application Support)/|"/Users/|\[/Users/'
       unsupported: 'systemctl|journalctl|nsenter|/var/lib/|/opt/openziti|ziti-edge-tunnel|apt |modprobe|iptables|dmesg|findmnt|namei|/proc/|free -m'
@@ -83,3 +93,12 @@ signatures:
         - '{"file":"github.com/openziti/ziti/router/router.go:612","level":"info","msg":"cached data model file set to: /etc/ziti/config/router.yml.json.gzip","time":"2026-02-11T07:00:01.201Z"}'
         - '{"file":"github.com/openziti/ziti/v2/router/state/manager.go:822","index":12,"level":"info","msg":"loaded router model from file","path":"/ziti-router/config.yml.proto.gzip","time":"2026-02-11T07:00:01.203Z"}'
       no-match: ['{"file":"github.com/openziti/ziti/router/router.go:931","level":"info","msg":"controller endpoints file [/ziti-router/endpoints.yml] doesn''t exist. Using initial endpoints from config","time":"2026-02-11T07:00:01.204Z"}']
+
+  - id: entrypoint-config-found
+    title: Entrypoint found an existing configuration file
+    category: deployment
+    severity: info
+    program: deployment
+    texts:
+      - {text: 'INFO: config file exists in %s', level: info} # dist/dist-packages/linux/openziti-router/bootstrap.bash
+    meaning: The startup script left the configuration unchanged. This is expected on every startup after the first.

@@ -5,46 +5,72 @@ recipes:
   - id: recipe-confirm-fix # ends the plan of an ongoing incident whose rule has no confirmation
     title: Confirm a fix
     steps:
-      - confirm: Confirm that the cluster has a leader, and that every member is connected to it.
+      - confirm: Confirm that the cluster has recovered.
         command: '@cluster list'
         run-on: the leader
+        expect: one leader, and every member connected.
         if: {known: cluster}
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
         if: {known: files}
       - confirm: Confirm the fix by running the failed command again.
         if: {known: by-command}
-      - confirm: Confirm that {client|an affected client} can dial {services}. Its dials are logged on {hosts}.
+      - confirm: Confirm after a few minutes that the process has stayed up.
+        command: '@status {unit}'
+        run-on: the affected host
+        expect: it is running, and has not restarted since the repair.
+        if: {known: by-status}
+      - confirm: Confirm that {from} connects to {to}.
+        command: ziti fabric list routers 'limit none'
+        expect: ONLINE is true for that router. In a cluster, log in to that controller first.
+        if: {known: by-router-list}
+      - confirm: Confirm that {from} has a link to {to}.
+        command: ziti fabric list links 'limit none'
+        expect: a link between the two routers, with the status "up".
+        if: {known: by-link-list}
+      - confirm: Confirm the fix by connecting to {services} from {client|an affected client}.
+        expect: a response, and a new incoming connection in the log on {hosts}.
         if: {known: by-host-log}
-      - confirm: >-
-          Confirm that {client|an affected client} can dial {services}. A hosting tunneler logs a successful dial, but a
-          client may not.
+      - confirm: Confirm the fix by connecting to {services} from {client|an affected client}.
         if: {known: by-dial}
+      # After a pipe, a step with --after loses its command and its last sentence.
       - confirm: >-
-          Confirm that {nodes} can start and stay up. After a few minutes, export the same logs into a new directory,
-          `after/`, and compare.
-        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
-        if: {known: by-start}
-      - confirm: Confirm that {from} connects to {to}. Export the same logs into a new directory, `after/`, and compare.
-        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
-        if: {known: by-connection}
-      - confirm: >-
-          Confirm that the next attempt to {operation} succeeds. Export the same logs into a new
-          directory, `after/`, and compare.
-        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
-        if: {known: by-line, unknown: no-operation}
-      - confirm: >-
-          Confirm that {nodes} can work without this error. Export the same logs into a new directory, `after/`, and
+          Confirm that {nodes} can start and stay up. After a few minutes, export fresh logs into new-logs/ and
           compare.
-        command: zlog -o before.json "${LOGS:?the path of these logs}"; zlog --after before.json after/
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as resolved.
+        if: {known: by-start}
+      - confirm: Confirm that {from} connects to {to}. Export fresh logs into new-logs/ and compare.
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as resolved.
+        if: {known: by-connection}
+      - confirm: Confirm that the next attempt to {operation} succeeds. Export fresh logs into new-logs/ and compare.
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as resolved.
+        if: {known: by-line, unknown: no-operation}
+      - confirm: Export fresh logs into new-logs/, and confirm the fix.
+        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
+        expect: this problem listed as resolved.
         if: {known: by-line, unknown: operation}
       - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts}.
         if: {known: by-retry, unknown: no-host}
       - confirm: Confirm that the next attempt to {operation} succeeds.
         if: {known: by-retry, unknown: named-hosts}
-      - confirm: Retry what failed, and confirm that the error does not recur on {named-hosts}.
-        if: {known: by-absence, unknown: no-host}
-      - confirm: Retry what failed, and confirm that the error does not recur.
-        if: {known: by-absence, unknown: named-hosts}
+
+  - id: recipe-export-full-log # the plan of an excerpt that does not show whether its errors persisted
+    title: Analyze the full log
+    steps:
+      - investigate: Export the full log on each controller, each under a different file name.
+        command: '@log ziti-controller > controller-full.log'
+        if: {known: of-controller}
+      - investigate: Export the router's full log.
+        command: '@log ziti-router > router-full.log'
+        if: {known: of-router}
+      - investigate: Export the tunneler's full log.
+        if: {known: of-tunneler}
+      - investigate: Export the full log of the process that logged these lines.
+        if: {known: of-other}
+      - investigate: Copy what you exported into logs/, and analyze it.
+        command: zlog logs/
 
   - id: recipe-start-after-bug # begins the plan of a crash whose known bug has only steps for prevention
     title: Start a process after a known crash

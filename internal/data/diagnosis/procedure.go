@@ -10,7 +10,7 @@ import (
 const maxMixedSteps = 5
 
 // MissingFlags returns the flags of "zlog rules show" that the reader must supply to select one branch of a procedure,
-// each with a required shell variable. It returns none if the steps can be followed as they are.
+// each with a placeholder. It returns none if the steps can be followed as they are.
 func MissingFlags(steps []Step) []string {
 	steps = slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.Setup })
 	if len(steps) <= maxMixedSteps {
@@ -18,10 +18,10 @@ func MissingFlags(steps []Step) []string {
 	}
 	var flags []string
 	if slices.ContainsFunc(steps, func(s Step) bool { return s.Versions != steps[0].Versions }) {
-		flags = append(flags, `--ziti-version "${MY_VERSION:?the OpenZiti version}"`)
+		flags = append(flags, "--ziti-version <version>")
 	}
 	if slices.ContainsFunc(steps, func(s Step) bool { return s.OpenPlatform }) {
-		flags = append(flags, `--installation "${MY_INSTALLATION:?package, docker or kubernetes}"`)
+		flags = append(flags, "--installation <type>")
 	}
 	return flags
 }

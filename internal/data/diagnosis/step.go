@@ -24,6 +24,8 @@ type Step struct {
 	Case     string     `json:"case,omitempty"`    // the alternative that it belongs to; see WithCase
 	Write    string     `json:"write,omitempty"`   // lines to put in a file
 	Expect   string     `json:"expect,omitempty"`  // the result, and what another result means
+	// AssumesPackage is set if Command is for the Linux package only because the installation is unknown.
+	AssumesPackage bool `json:"assumes_package,omitempty"`
 
 	RunOn    RunOn  `json:"-"` // the parts of Machine; see SetRunOn
 	Script   string `json:"-"` // Command with its named actions, until it has been adapted to an installation

@@ -39,6 +39,8 @@ type Analyzer struct {
 	ZitiVersion  string        // assumed for the controllers and routers whose logs do not show their version
 	NoPrefilter  bool          // parse every record instead of using the prefilter; for tests
 
+	Installations rules.GivenInstallations
+
 	Since, Until timespec.Spec
 	Node         string
 	Only, Skip   []string            // diagnosis IDs or glob patterns

@@ -105,9 +105,9 @@ func Run(in Input, r *diagnosis.Result) assess.Hidden {
 	hidden := findHidden(unfiltered, r.Diagnoses, found)
 	for i := range open {
 		open[i].Hidden = hidden
-		in.addDoubts(&open[i], r, doubts)
+		in.addDoubts(&open[i], r, doubts, planner)
 	}
-	assess.Run(r, open, in.firstUnknown(r, linked.All))
+	assess.Run(r, open, in.firstUnknown(r, linked.All, planner))
 	return hidden
 }
 
@@ -130,14 +130,14 @@ func findHidden(all, shown []diagnosis.Diagnosis, found []*finding.Linked) (hidd
 }
 
 // addDoubts describes the doubts of one cluster, except those that the user has accepted or excluded.
-func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*finding.Judged) {
+func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*finding.Judged, planner *plan.Planner) {
 	describeDoubt := func(doubt *finding.Judged) (diagnosis.Diagnosis, bool) {
 		c := finding.NewLinked(doubt)
 		listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
 		if c.Scope != open.Scope || !in.Selected(c.Outline()) || !slices.ContainsFunc(r.Signatures, listed) {
 			return diagnosis.Diagnosis{}, false
 		}
-		return plan.Alone(describe.One(c, r.Nodes), r.Nodes), true
+		return planner.Alone(describe.One(c, r.Nodes)), true
 	}
 	isExcused := func(m *event.Match) bool { return open.Hidden.Excuses(open.Scope, m) }
 	for _, doubt := range doubts {
@@ -154,7 +154,7 @@ func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*fin
 }
 
 // firstUnknown describes the unknown message that a reader should see first, or returns nil if there is none.
-func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked) *diagnosis.Diagnosis {
+func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked, planner *plan.Planner) *diagnosis.Diagnosis {
 	unknown := slices.DeleteFunc(finding.OfKind(all, finding.Unknown), func(c *finding.Linked) bool {
 		return !c.Outline().Reaches(r.Filters.Since.Time)
 	})
@@ -165,7 +165,7 @@ func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked) *diagn
 	if !in.Selected(c.Outline()) {
 		return nil
 	}
-	d := plan.Alone(describe.One(c, r.Nodes), r.Nodes)
+	d := planner.Alone(describe.One(c, r.Nodes))
 	d.Role = diagnosis.RootCause
 	return &d
 }

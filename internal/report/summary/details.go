@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/rules"
 )
 
 // A Section is a titled part of the details of an answer. Its items are not escaped.
@@ -14,6 +15,7 @@ type Section struct {
 	Title string
 	Label string // names one item, in layouts without headings
 	Items []Item
+	Note  string // a sentence that follows the items
 }
 
 // Kind says what the items of a section are, which determines their layout.
@@ -61,14 +63,17 @@ func Actions(r *diagnosis.Result, d *diagnosis.Diagnosis) []Section {
 func confirmation(d *diagnosis.Diagnosis) Section {
 	confirm := Section{Kind: KindCommands, Title: "To confirm the cause (read-only)"}
 	for _, c := range d.Confirm {
-		confirm.add(Item{Command: c.Command, Paste: c.Command, Check: labeled("Expected", c.Expect)})
+		command := rules.LayOutCommand(c.Command)
+		confirm.add(Item{Command: command, Paste: command, Check: labeled("Expected", c.Expect)})
 	}
 	return confirm
 }
 
 // StepList returns a section for steps, if there are any.
 func StepList(title string, steps []diagnosis.Step) []Section {
-	return nonEmpty(Section{Kind: KindSteps, Title: title, Label: "Step", Items: StepItems(steps)})
+	return nonEmpty(Section{
+		Kind: KindSteps, Title: title, Label: "Step", Items: StepItems(steps), Note: Assumption(steps),
+	})
 }
 
 // Causes returns the possible causes of d or, if the logs establish its cause, the alternatives to that.

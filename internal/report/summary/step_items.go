@@ -3,8 +3,10 @@ package summary
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/rules"
 )
 
 // StepItems lays out a plan for every view. A choice gets one number, and each of its alternatives a letter.
@@ -30,7 +32,19 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 	return items
 }
 
+// Assumption returns the line that follows steps with commands for an assumed installation, or "".
+func Assumption(steps []diagnosis.Step) string {
+	for _, s := range steps {
+		isReference := strings.HasPrefix(s.Command, "zlog rules show ") // it has replaced the command
+		if s.AssumesPackage && !isReference {
+			return "Commands assume the Linux package. Use --installation TYPE to change that."
+		}
+	}
+	return ""
+}
+
 func stepItem(s diagnosis.Step) Item {
+	s.Command = rules.LayOutCommand(s.Command)
 	return Item{
 		Text: EnsurePeriod(s.Instruction()), Warning: EnsurePeriod(s.Danger), Command: s.Command, Paste: s.Paste(),
 		Write: s.Write, Check: labeled("Expect", s.Expect),

@@ -44,6 +44,9 @@ func (a *Answer) Plan() (next, rest []Section) {
 		rest[0].Label = "Procedure step"
 	}
 	next = StepList(StepsTitle(d), ReferToProcedure(steps, "in the full procedure below"))
+	if len(rest) > 0 && next[0].Note != "" {
+		rest[0].Note = ""
+	}
 	return next, append(rest, nonEmpty(confirmation(d))...)
 }
 

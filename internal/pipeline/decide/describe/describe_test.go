@@ -178,7 +178,7 @@ func TestAlone_Doubt(t *testing.T) {
 	doubt := func(log string, options ...option) diagnosis.Diagnosis {
 		c := linked(log, options...)
 		c.Kind = finding.Doubt
-		return plan.Alone(One(c, c.Scope.Nodes), c.Scope.Nodes)
+		return plan.New(&diagnosis.Result{Nodes: c.Scope.Nodes}, c.Scope, nil, nil).Alone(One(c, c.Scope.Nodes))
 	}
 	text := func(log string) any {
 		d := doubt(log)

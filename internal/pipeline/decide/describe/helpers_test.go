@@ -65,6 +65,13 @@ reasons:
   - {id: typo, summary: typo, owner: operator, texts: [bad address], meaning: Invalid., steps: [{do: Edit.}],
      causes: [{cause: No port, check: Look., confirmed-by: [missing port]}]}
 recipes:
+  - id: recipe-export-full-log
+    title: Export
+    steps:
+      - {do: Export the full log on each controller., if: {known: of-controller}}
+      - {do: Export the router's full log., if: {known: of-router}}
+      - {do: Export the tunneler's full log., if: {known: of-tunneler}}
+      - {do: Export the full log of the process that logged these lines., if: {known: of-other}}
   - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
   - {id: recipe-units, title: Units, steps: [{do: "{unit|none} {peer|none} {peer-unit|none}"}]}

@@ -37,6 +37,8 @@ type Scope struct {
 	Wakings health.Wakings
 	Since   time.Time // the start of the requested time range
 
+	Installations rules.GivenInstallations
+
 	// The quality of the input, which limits what can be concluded from it.
 	Excerpt *diagnosis.Excerpt // set if it is only a fragment of a log
 	// IsSelection is set if lines were left out, as by a search or a bundle, so that no message can be called new.

@@ -17,6 +17,7 @@ const confirmRecipe = "recipe-confirm-fix"
 
 // proofs are the ways to show that a fix worked. The first that applies selects the step of confirmRecipe with its
 // name. Only by-start, by-connection and by-line offer --after, which cannot succeed without a line that it accepts.
+// If none applies, there is nothing concrete to say.
 var proofs = []struct {
 	name    string
 	applies func(*draft) bool
@@ -24,21 +25,23 @@ var proofs = []struct {
 	{"files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
 	{"by-command", (*draft).isErrorOfCLI},
 	{"cluster", func(d *draft) bool { return d.Members != nil }},
+	{"by-status", func(d *draft) bool { return d.hasCrashed() && d.serverUnit() != "" }},
+	{"by-router-list", func(d *draft) bool { return d.lostConnectionAt(rules.ControlLayer) }},
+	{"by-link-list", func(d *draft) bool { return d.lostConnectionAt(rules.LinkLayer) }},
 	{"by-host-log", func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
 	{"by-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
 	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesStart() }},
 	{"by-connection", func(d *draft) bool { return len(d.Identity().Connections) > 0 && !d.hidesSuccess() }},
 	{"by-line", func(d *draft) bool { return d.hasSuccessLine() && !d.hidesSuccess() }},
 	{"by-retry", func(d *draft) bool { return d.operation() != "" }},
-	{"by-absence", func(*draft) bool { return true }},
 }
 
-// confirmation returns the step that names the operation to retry, and the log that will show it.
+// confirmation returns the step that tests the fix, if there is one.
 func (d *draft) confirmation() []diagnosis.Step {
 	id := d.Identity()
 	values := map[string]string{
 		"nodes": listNames(d.Nodes), "services": listNames(id.Services),
-		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(),
+		"hosts": listNames(d.hostsThatLog(id.Services)), "operation": d.operation(), "unit": d.serverUnit(),
 	}
 	if diagnosis.OnlyNameless(d.nodes) != "" {
 		values["nodes"] = "the " + cmp.Or(d.set.ComponentNoun(d.nodes[0].Kind, "", ""), "process")
@@ -67,6 +70,28 @@ func (d *draft) confirmation() []diagnosis.Step {
 		}
 	}
 	return d.recipeSteps(confirmRecipe, values)
+}
+
+// serverUnit returns the systemd unit of the finding's node, if that is one controller or router.
+func (d *draft) serverUnit() string {
+	if len(d.Nodes) != 1 {
+		return ""
+	}
+	kind := d.Finding.Scope.Node(d.Nodes[0]).Kind
+	if kind != diagnosis.Controller && kind != diagnosis.Router {
+		return ""
+	}
+	return d.set.UnitOf(kind, "")
+}
+
+// lostConnectionAt reports whether the incident is at a layer, and its first lost connection is a router's.
+func (d *draft) lostConnectionAt(layer rules.Layer) bool {
+	lost := d.Identity().Connections
+	if rules.Layer(d.Layer) != layer || len(lost) == 0 {
+		return false
+	}
+	from, to := d.Finding.Scope.Node(lost[0].From), d.Finding.Scope.Node(lost[0].To)
+	return from.Kind == diagnosis.Router && (to.Kind == diagnosis.Router) == (layer == rules.LinkLayer)
 }
 
 // operation returns what failed, such as "enroll an identity", or "" if the rule does not say. The operation of

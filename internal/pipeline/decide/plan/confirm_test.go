@@ -12,7 +12,7 @@ func TestConfirmation(t *testing.T) {
 	affects := func(services ...string) setup {
 		return func(d *draft) { d.Impact = &diagnosis.Impact{Services: services} }
 	}
-	quiet := func(d *draft) { d.Finding.Scope.Quiet = map[string]bool{"r1": true} }
+	quiet := func(d *draft) { d.Finding.Scope.Quiet = map[string]bool{"r1": true, "t1": true} }
 	const hosted = "failed 5; dial@t2 0 at=host went=ok service=s1"
 	check(t, []row{
 		{"a check is repeated on the files", proof("failed 0", func(d *draft) { d.Finding.Kind = finding.Check }), "files"},
@@ -20,15 +20,16 @@ func TestConfirmation(t *testing.T) {
 		{"a cluster lists its members", proof("failed 0", func(d *draft) { d.Members = d.history.Now().Table() }), "cluster"},
 		{"a host logs the dials", proof(hosted, affects("s1")), "by-host-log t2"},
 		{"but not those of every service", proof(hosted, affects("s1", "s2")), "by-dial anyone"},
-		{"a crashed process must stay up", proof("failed@r1 0", crashed), "by-start"},
-		{"its log would not show a start", proof("failed@r1 0", crashed, quiet), "by-absence here"},
-		{"another node crashed", proof("failed@r1 1; up 0", crashed), "by-absence r1"},
+		{"a crashed server has a status", proof("failed@r1 0", crashed, quiet), "by-status ziti-router"},
+		{"a crashed process must stay up", proof("failed@t1 0", crashed), "by-start"},
+		{"its log would not show a start", proof("failed@t1 0", crashed, quiet), ""},
+		{"another node crashed", proof("failed@r1 1; up 0", crashed), ""},
 		{"the program logs a success", proof("lost@r1 0"), "by-line"},
 		{"its log level hides that", proof("lost@r1 0", quiet), "by-retry"},
 		{"only another program logs one", proof("offline 1; up@r1 0"), "by-retry"},
 		{"this node has logged it before", proof("offline 1; up 0"), "by-line"},
 		{"a diagnosis names its recovery", proof("failed 0", func(d *draft) { d.ID = "outage" }), "by-line"},
 		{"an operation without a success line", proof("unenrolled 0"), "by-retry"},
-		{"a supervisor's operation cannot be retried", proof("script 0"), "by-absence here"},
+		{"a supervisor's operation cannot be retried", proof("script 0"), ""},
 	})
 }

@@ -43,6 +43,7 @@ network:
   units: {controller: ziti-controller, router: ziti-router}
   generic-names: [router, tunneler]
 recipes:
+  - {id: recipe-export-full-log, title: Export, steps: [{do: Export it., if: {known: of-controller}}, {do: Copy it.}]}
   - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
   - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
@@ -60,7 +61,7 @@ recipes:
       - {confirm: "by-connection {from} {to}", if: {known: by-connection}}
       - {confirm: "by-line", if: {known: by-line}}
       - {confirm: "by-retry", if: {known: by-retry}}
-      - {confirm: "by-absence {named-hosts|here}", if: {known: by-absence}}
+      - {confirm: "by-status {unit}", if: {known: by-status}}
 signatures:
   - {id: lost, FAILURE, operation: connect, program: router}
   - {id: offline, FAILURE, operation: connect, program: controller}

@@ -48,7 +48,7 @@ func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	if d.Advice.Retried {
 		return nil
 	}
-	export := fullLogExportSteps(d.Finding.Scope.Node(d.Nodes[0]).Kind)
+	export := d.exportSteps()
 	if len(steps) == 0 {
 		return export
 	}
@@ -60,23 +60,14 @@ func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	return export
 }
 
-// fullLogExportSteps returns the steps that fetch the complete log of a kind of node.
-func fullLogExportSteps(kind diagnosis.Kind) []diagnosis.Step {
-	export := diagnosis.Step{Do: "Export the full log of the process that logged these lines."}
-	switch kind {
-	case diagnosis.Controller:
-		export = journalStep("Export the full log on each controller.", "ziti-controller")
-	case diagnosis.Router:
-		export = journalStep("Export the router's full log.", "ziti-router")
-	case diagnosis.Tunneler:
-		export.Do = "Export the tunneler's full log."
-	}
-	return []diagnosis.Step{
-		export,
-		{Do: "Copy the files to one directory and analyze them together.", Command: "zlog *.log"},
-	}
-}
+// exportRecipe has the steps that fetch a complete log.
+const exportRecipe = "recipe-export-full-log"
 
-func journalStep(do, unit string) diagnosis.Step {
-	return diagnosis.Step{Do: do, Command: "sudo journalctl -u " + unit + ` > "$(hostname).log"`}
+// exportSteps returns the steps of exportRecipe for the kind of the finding's node.
+func (d *draft) exportSteps() []diagnosis.Step {
+	kind := d.Finding.Scope.Node(d.Nodes[0]).Kind
+	if !slices.Contains([]diagnosis.Kind{diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler}, kind) {
+		kind = "other"
+	}
+	return d.recipeSteps(exportRecipe, map[string]string{"of-" + string(kind): "yes"})
 }

@@ -1,13 +1,11 @@
 package plan
 
 import (
-	"path"
+	"cmp"
 	"slices"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/history"
-	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
 
@@ -17,41 +15,28 @@ type stepAdapter struct {
 	set           *rules.Set
 	detector      *rules.InstallationDetector
 	installations map[string]rules.DetectedInstallation // by node name
+	given         rules.GivenInstallations
 	nodes         []diagnosis.Node
 	crashed       []string                   // the cluster members that are down after a crash
 	recipes       map[string]*referredRecipe // cache for recipe
 }
 
-// detectInstallations records in r how each node is installed, if there are findings that it could matter for.
-func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
-	a := &stepAdapter{
-		set: whole.Rules, detector: whole.Rules.InstallationDetector(),
-		installations: map[string]rules.DetectedInstallation{}, nodes: r.Nodes,
+func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter {
+	return &stepAdapter{
+		set: set, detector: set.InstallationDetector(), given: given,
+		installations: map[string]rules.DetectedInstallation{},
 	}
-	if len(found) == 0 {
-		return a
+}
+
+// ForInstallation adapts steps that are about no particular node. The installation may be unknown.
+func ForInstallation(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
+	steps = newStepAdapter(set, rules.GivenInstallations{All: in}).adaptSteps(steps, nil)
+	set.SeparateHostVariables(steps)
+	for i := range steps {
+		steps[i].Command = rules.ReplaceZlogArguments(rules.SimplifyZlogCalls(steps[i].Command),
+			"--installation <type>", "--installation "+cmp.Or(in.ID(), "<type>"))
 	}
-	a.detectFromWrappers(whole.History)
-	a.detectFromMessages(found, whole.History)
-	a.detectWindows(found)
-	a.detectUnits(whole.History)
-	a.markClustered(whole)
-	for _, p := range whole.History.Parts() {
-		for _, st := range p.Now().Members {
-			if st.State == diagnosis.MemberCrashed {
-				a.crashed = append(a.crashed, st.Name)
-			}
-		}
-	}
-	for i := range r.Nodes {
-		n := &r.Nodes[i]
-		if len(n.Sources) == 1 {
-			file, _, _ := strings.Cut(path.Base(n.Sources[0]), ".")
-			a.installations[n.Name] = a.installations[n.Name].WithFileName(file)
-		}
-		n.Installation, n.CustomUnit = a.installations[n.Name].ID(), a.installations[n.Name].CustomUnit()
-	}
-	return a
+	return diagnosis.SettleChoices(steps)
 }
 
 // adaptToInstallations adapts the steps and the confirmation commands.
@@ -62,7 +47,10 @@ func (d *draft) adaptToInstallations() {
 		c := &d.Confirm[i]
 		home, version := a.targetInstallation(c.Command, diagnosis.RunOn{}, d.Nodes)
 		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
-		c.Command = st.Command
+		if home.ID() == "" {
+			st = a.assumePackage(st, version)
+		}
+		c.Command = rules.SimplifyZlogCalls(st.Command)
 		c.Script = ""
 	}
 	d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
@@ -79,7 +67,8 @@ func (d *draft) simplifyCommands() {
 }
 
 // adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
-// whose adapted command duplicates another step's. A procedure that cannot be given in full is withheld.
+// whose adapted command duplicates another in the same alternative. A procedure that cannot be given in full is
+// withheld.
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for i, original := range all {
@@ -94,13 +83,27 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
 			return withhold(out, st, home)
 		}
-		duplicate := original.Command != st.Command && st.Command != "" &&
-			slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command })
+		if home.ID() == "" {
+			st = a.assumePackage(st, version)
+		}
+		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
+		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
 		if needed && !duplicate {
 			out = append(out, a.addContextToPointers(st, about))
 		}
 	}
 	return out
+}
+
+// assumePackage marks a step whose command presumes the Linux package, and gives it the package's form for a version.
+func (a *stepAdapter) assumePackage(st diagnosis.Step, version string) diagnosis.Step {
+	packaged, err := a.detector.ByID("package")
+	if err != nil || st.OpenPlatform || !a.detector.PresumesPackage(st.Command) {
+		return st
+	}
+	command, _ := packaged.Command(st.Script, version)
+	st.Command, st.AssumesPackage = cmp.Or(command, st.Command), true
+	return st
 }
 
 // hasAgentOfUnknownInstallation reports whether a step calls the agent of a node whose installation is unknown. That
@@ -138,73 +141,9 @@ func commandsOnHost(st diagnosis.Step, all []diagnosis.Step) string {
 	return strings.Join(commands, "\n")
 }
 
-// markClustered records which nodes have logged Raft messages.
-func (a *stepAdapter) markClustered(whole *finding.Scope) {
-	for _, id := range whole.IDs() {
-		if sig := a.set.Signature(id); sig == nil || sig.Category != "raft" && sig.Category != "mesh" {
-			continue
-		}
-		for _, m := range whole.Of(id) {
-			if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
-				home.Clustered = true
-				a.installations[m.Node] = home
-			}
-		}
-	}
-}
-
-func (a *stepAdapter) detectFromWrappers(history *history.History) {
-	for _, p := range history.Plan.Pieces {
-		node := history.NodeOf(p.Source, p.ID)
-		if _, known := a.installations[node]; node != "" && (p.Kind != "" || !known) {
-			a.installations[node] = a.detector.ByWrapper(p.Wrapper, p.Host)
-		}
-	}
-}
-
-// maxDetectionLines is how many of a node's lines are searched for signs of its installation. Startup lines, which show
-// it best, come first.
-const maxDetectionLines = 200
-
-// maxEvidenceRead is how many lines of each finding are searched before those.
-const maxEvidenceRead = 20
-
-func (a *stepAdapter) detectFromMessages(found []*finding.Linked, history *history.History) {
-	read := map[string]int{}
-	look := func(node, text string) {
-		read[node]++
-		if read[node] <= maxDetectionLines && a.installations[node].ID() == "" {
-			a.installations[node] = a.detector.ByText(text)
-		}
-	}
-	for _, c := range found {
-		for _, m := range c.AllLines()[:min(len(c.AllLines()), maxEvidenceRead)] {
-			look(m.Node, m.Text)
-		}
-	}
-	for _, n := range history.Nodes {
-		for _, m := range n.Matches[:min(len(n.Matches), maxDetectionLines)] {
-			look(m.Node, m.Text)
-		}
-	}
-}
-
-// detectWindows recognizes Windows by the program or the wording of a finding's line, where no path has shown it.
-func (a *stepAdapter) detectWindows(found []*finding.Linked) {
-	for _, c := range found {
-		if c.Kind != finding.Signature {
-			continue
-		}
-		m := c.LastLine()
-		if a.installations[m.Node].ID() == "" && slices.Contains(a.set.PlatformsOf(c.Signature, m.Text), "windows") {
-			a.installations[m.Node], _ = a.detector.ByID("windows")
-		}
-	}
-}
-
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
-// assumed to be installed like the others, provided that the others all agree.
+// assumed to be installed like the others, provided that the others all agree, or else as the user has said.
 func (a *stepAdapter) targetInstallation(
 	command string, on diagnosis.RunOn, about []string,
 ) (rules.DetectedInstallation, string) {
@@ -233,6 +172,9 @@ func (a *stepAdapter) targetInstallation(
 		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
 	case isOnlyWindows && a.detector.IsLocal(on.Place) && (!needsServer || strings.HasPrefix(command, "ziti ")):
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
+	case needsServer && a.given.All.IsDesktop():
+	case kind != "" || one || a.detector.PresumesPackage(command):
+		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""
 }

@@ -47,3 +47,32 @@ func TestIsLeftCrashed(t *testing.T) {
 		{"after a step that stops it", a.isLeftCrashed(on("c2", restore), list(step{Impact: diagnosis.ImpactStop})), false},
 	})
 }
+
+func TestAdaptSteps_ChangedCommands(t *testing.T) {
+	d := newDraft("failed 0 | in a container")
+	adapt := func(steps ...step) []step { return d.adapter.adaptSteps(steps, d.Nodes) }
+	restart := on("c1", step{Command: "ctl restart", Case: "it hangs"})
+	dropped := adapt(on("c1", step{Command: "wipe", Write: "a: b", Expect: "nothing"}))[0]
+	check(t, []row{
+		{"a command becomes that of another step", len(adapt(restart, step{Command: "docker restart", Case: "it hangs"})), 1},
+		{"which is in another alternative", len(adapt(restart, step{Command: "docker restart", Case: "otherwise"})), 2},
+		{"nothing of a dropped command remains", dropped.Command + dropped.Write + dropped.Expect, ""},
+	})
+}
+
+func TestNameInput(t *testing.T) {
+	named := func(in Input, do, command string) []any {
+		d := diagnosis.Diagnosis{Remediation: list(step{Do: do, Command: command})}
+		NameInput(&d, in)
+		return each(d.Remediation, func(st step) any { return st.Do + st.Command })
+	}
+	files, pipe := Input{Arguments: "a b", After: "--after a --after b"}, Input{Arguments: "-", Note: "Pipe.", Transient: true}
+	const compare = "zlog new/ --after <logs>"
+	check(t, []row{
+		{"files are compared", named(files, "", compare), "[zlog new/ --after a --after b]"},
+		{"a pipe leaves the operation", named(pipe, "Retry. Export.", compare), "[Retry.]"},
+		{"or nothing", named(pipe, "Export.", compare), "[]"},
+		{"other commands read it again", named(pipe, "", "zlog dial <logs>"), "[Pipe.zlog dial -]"},
+		{"a logged value is no placeholder", named(files, "", "zlog dial 'x <logs>' <logs>"), "[zlog dial 'x <logs>' a b]"},
+	})
+}

@@ -38,7 +38,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 		{"what it stopped is started", from(finding.Advice{Change: stopped}), "Start. Repair."},
 		{"the CLI's output outranks all", from(finding.Advice{Change: says("Change."), Settled: says("Settled.")}), "Settled."},
 		{"other nodes have the same fault", steps(finding.Advice{RepeatOn: list("c2")})[1].RunOn.Hosts, "[c2]"},
-		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner).Remediation), "Look."},
+		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner, rules.GivenInstallations{}).Remediation), "Look."},
 	})
 }
 
@@ -46,7 +46,7 @@ func TestAlone_Inconclusive(t *testing.T) {
 	verbs := func(kind finding.Kind, advice finding.Advice) []any {
 		d := newDraft("failed 0")
 		d.Finding.Kind, d.Finding.Unknown, d.Advice = kind, &rules.UnknownGroup{Unknown: diagnosis.Unknown{Text: "odd"}}, advice
-		return each(Alone(d.Described, d.nodes).Remediation, func(st step) any { return strings.Fields(st.Do)[0] })
+		return each(d.Alone(d.Described).Remediation, func(st step) any { return strings.Fields(st.Do)[0] })
 	}
 	fix := &rules.Meaning{Steps: list(repair, look)}
 	open := &rules.Meaning{Steps: list(look, repair), Causes: []rules.Cause{{Cause: "A", Check: "a"}, {Cause: "B", Check: "b"}}}

@@ -17,7 +17,7 @@ type depth int
 const (
 	gathered depth = iota // the steps as the rules give them
 	readable              // fit to be shown for a candidate that is no finding
-	complete              // fitted to the incident, the cluster and the installations
+	complete              // fitted to the incident and the cluster
 )
 
 // edits make a plan. Each is applied to all findings before the next.
@@ -36,8 +36,8 @@ var edits = []struct {
 	{(*draft).fitMembers, complete},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
-	{(*draft).adaptToInstallations, complete},
-	{(*draft).separateHostVariables, complete},
+	{(*draft).adaptToInstallations, readable},
+	{(*draft).separateHostVariables, readable},
 	{(*draft).simplifyCommands, readable},
 	{(*draft).fillPastedPod, readable},
 	{(*draft).nameHosts, readable},
@@ -53,11 +53,11 @@ var edits = []struct {
 
 // A Planner holds what the plans of one result have in common.
 type Planner struct {
-	set   *rules.Set
-	nodes []diagnosis.Node // of all clusters
+	set     *rules.Set
+	nodes   []diagnosis.Node // of all clusters
+	adapter *stepAdapter
 
-	// Only complete plans have these.
-	adapter  *stepAdapter
+	// Only complete plans need these.
 	history  *history.History
 	evidence *evidence.Report         // may be nil
 	wasReset map[*finding.Linked]bool // the findings that the reset of a member has resolved
@@ -85,11 +85,8 @@ func (p *Planner) Findings(found []finding.Described) []diagnosis.Diagnosis {
 	return p.run(complete, found...)
 }
 
-// Alone plans a candidate that is not among the findings. nodes are those of all clusters.
-func Alone(c finding.Described, nodes []diagnosis.Node) diagnosis.Diagnosis {
-	p := Planner{set: c.Finding.Scope.Rules, nodes: nodes}
-	return p.run(readable, c)[0]
-}
+// Alone plans a candidate that is not among the findings.
+func (p *Planner) Alone(c finding.Described) diagnosis.Diagnosis { return p.run(readable, c)[0] }
 
 // Unedited returns a candidate with the steps that its rules give.
 func Unedited(c finding.Described) diagnosis.Diagnosis {
@@ -99,16 +96,22 @@ func Unedited(c finding.Described) diagnosis.Diagnosis {
 
 // Message adds the steps to a pasted message. It is not even a candidate, so only the edits that need none apply.
 // meaning is nil if the text fits several rules.
-func Message(set *rules.Set, described diagnosis.Diagnosis, meaning *rules.Meaning) diagnosis.Diagnosis {
-	d := draft{Planner: &Planner{set: set}, Described: finding.Described{Diagnosis: described}}
+func Message(
+	set *rules.Set, described diagnosis.Diagnosis, meaning *rules.Meaning, given rules.GivenInstallations,
+) diagnosis.Diagnosis {
+	p := &Planner{set: set, adapter: newStepAdapter(set, given)}
+	d := draft{Planner: p, Described: finding.Described{Diagnosis: described}}
 	if meaning == nil {
 		d.replace([]diagnosis.Step{{Do: "Paste the whole line for an exact answer."}})
 		return d.Diagnosis
 	}
 	d.replace(stepsOrRemedy(meaning.Steps, meaning.Remedy))
 	d.askForBranch()
+	d.adaptToInstallations()
+	d.separateHostVariables()
 	d.simplifyCommands()
 	d.nameHosts()
+	d.settleChoices()
 	return d.Diagnosis
 }
 

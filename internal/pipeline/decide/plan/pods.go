@@ -70,7 +70,10 @@ func (in *Collected) adaptUnidentifiedProgram(d *diagnosis.Diagnosis, pod eviden
 	installation := in.Rules.InstallationDetector().ByWrapper("kubectl", pod.Name)
 	for i, st := range d.Remediation {
 		if st.Machine == "" || st.Machine == node {
-			d.Remediation[i].Command, _ = installation.Command(st.Command, "")
+			adapted, _ := installation.AdaptStep(st, "")
+			adapted.SetRunOn(st.RunOn)
+			adapted.AssumesPackage = false
+			d.Remediation[i] = adapted
 		}
 	}
 }

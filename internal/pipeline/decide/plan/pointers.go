@@ -18,11 +18,8 @@ func (d *draft) askForBranch() {
 	d.Remediation = diagnosis.AskForBranch(d.Remediation, d.addKnownFlags)
 }
 
-// addKnownFlags completes a reference to a recipe, if the installations have been detected.
+// addKnownFlags completes a reference to a recipe.
 func (d *draft) addKnownFlags(reference diagnosis.Step) diagnosis.Step {
-	if d.adapter == nil {
-		return reference
-	}
 	return d.adapter.addContextToPointers(reference, d.Nodes)
 }
 
@@ -38,7 +35,11 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 				if member, ok := a.affectedMember(st, about); ok && text == &st.Command {
 					return pointer + " --node " + member.Name + diagnosis.RecipeFlags([]diagnosis.Node{member})
 				}
-				return pointer + diagnosis.RecipeFlags(a.recipe(m[1]).targets)
+				targets := a.recipe(m[1]).targets
+				if len(targets) == 0 && !a.given.All.IsDesktop() {
+					targets = []diagnosis.Node{{Installation: a.given.All.ID()}}
+				}
+				return pointer + diagnosis.RecipeFlags(targets)
 			})
 		}
 	}

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"slices"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
@@ -25,17 +24,45 @@ func (in *Collected) Fill() {
 	in.fillPaths()
 }
 
-// inputVariable stands for the input in a rule's zlog command. Redacted output keeps it, because paths are private.
-const inputVariable = `"${LOGS:?the path of these logs}"`
+// These stand for the input in a zlog command. Redacted output keeps them, because paths are private.
+const (
+	inputBlank = "<logs>"
+	afterBlank = "--after " + inputBlank
+)
 
-// NameInput gives d a copy of its steps whose zlog commands read the input with arguments. note, which may be empty,
-// says what the reader must add to them.
-func NameInput(d *diagnosis.Diagnosis, arguments, note string) {
-	d.Remediation = slices.Clone(d.Remediation)
-	for i := range d.Remediation {
-		if step := &d.Remediation[i]; strings.Contains(step.Command, inputVariable) {
-			step.Command = strings.ReplaceAll(step.Command, inputVariable, arguments)
-			step.Do = strings.TrimSpace(step.Do + " " + note)
+// Input says how a zlog command reads the input of this run again. Its arguments are quoted for a shell.
+type Input struct {
+	Arguments string // "" if the input cannot be named
+	Note      string // a sentence on what the reader must add to Arguments
+	After     string // the arguments that give it to --after
+	Transient bool   // it is a pipe or a query, which --after cannot read
+}
+
+// NameInput gives d a copy of its steps whose zlog commands read the input.
+func NameInput(d *diagnosis.Diagnosis, in Input) {
+	steps := d.Remediation[:0:0]
+	for _, st := range d.Remediation {
+		compared := rules.ReplaceZlogArguments(st.Command, afterBlank, in.After)
+		named := rules.ReplaceZlogArguments(st.Command, inputBlank, in.Arguments)
+		switch {
+		case compared != st.Command && in.Transient:
+			if st = withoutComparison(st); st.Do == "" {
+				continue
+			}
+		case in.Arguments == "":
+		case compared != st.Command:
+			st.Command = compared
+		case named != st.Command:
+			st.Command, st.Do = named, strings.TrimSpace(st.Do+" "+in.Note)
 		}
+		steps = append(steps, st)
 	}
+	d.Remediation = steps
+}
+
+// withoutComparison leaves a step that calls --after only the operation to retry, if it names one. Its last sentence is
+// the one that introduces the command.
+func withoutComparison(st diagnosis.Step) diagnosis.Step {
+	st.Do, st.Command, st.Expect = st.Do[:strings.LastIndex(st.Do, ". ")+1], "", ""
+	return st
 }

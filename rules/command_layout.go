@@ -1,0 +1,123 @@
+package rules
+
+import (
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// maxCommandWidth is what an 80-column terminal leaves for the command of a step.
+const maxCommandWidth = 73
+
+var (
+	// variableHint matches the description in a required variable, which the terminal moves into the instruction.
+	variableHint = textutil.LazyRegexp(`:\?[^{}]+\}`)
+	// checkedVariable matches one argument of the command that tests variables.
+	checkedVariable = textutil.LazyRegexp(` "(\$\{\w+):\?[^}]*\}"`)
+)
+
+// LayOutCommand returns a command as every view shows it. The test of its variables has a line of its own, and a long
+// line is broken after each && and, where needed, after a |. The shell reads on in all these places.
+func LayOutCommand(command string) string {
+	command = SimplifyZlogCalls(command)
+	if hasFreeText(command) {
+		return command
+	}
+	var b strings.Builder
+	var line []chainLink
+	for call, separator := range simpleCommands(command) {
+		if strings.HasPrefix(call, `: "$`) && separator == " && " {
+			separator = " &&\n"
+		}
+		line = append(line, chainLink{call, separator})
+		if separator == "" || strings.Contains(separator, "\n") {
+			b.WriteString(breakLine(line, lastLine(b.String())))
+			line = nil
+		}
+	}
+	return b.String()
+}
+
+// A chainLink is a simple command, and what separates it from the next.
+type chainLink struct{ call, separator string }
+
+// hasFreeText reports whether a command has a comment or a here-document, in which && and | are no operators.
+func hasFreeText(command string) bool {
+	for i := range unquoted(command) {
+		if strings.HasPrefix(command[i:], "<<") || command[i] == '#' && !insideWord(command[:i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// breakLine joins the commands of one line, which follows indent, on as many lines as they need.
+func breakLine(line []chainLink, indent string) string {
+	var whole, broken strings.Builder
+	for i, link := range line {
+		whole.WriteString(link.call + link.separator)
+		broken.WriteString(link.call)
+		switch {
+		case link.separator == " && ":
+			broken.WriteString(" &&\n" + indent)
+		case link.separator == " | " && isTooWide(lastLine(indent+broken.String())+" | "+line[i+1].call):
+			broken.WriteString(" |\n  " + indent)
+		default:
+			broken.WriteString(link.separator)
+		}
+	}
+	if isTooWide(indent + whole.String()) {
+		return broken.String()
+	}
+	return whole.String()
+}
+
+func lastLine(text string) string { return text[strings.LastIndexByte(text, '\n')+1:] }
+
+func isTooWide(text string) bool {
+	for line := range strings.SplitSeq(variableHint().ReplaceAllString(text, ":?}"), "\n") {
+		if len(line) > maxCommandWidth {
+			return true
+		}
+	}
+	return false
+}
+
+// SimplifyZlogCalls writes the unknown arguments of zlog as <name>. It changes nothing, so it needs no protection.
+func SimplifyZlogCalls(command string) string {
+	body := unchecked(command)
+	simplified := editZlogCalls(body, func(call string) string { return blankVariables(call, command) })
+	if simplified == body {
+		return command
+	}
+	checks := checkedVariable().ReplaceAllStringFunc(strings.TrimSuffix(command, body), func(check string) string {
+		if strings.Contains(simplified, checkedVariable().FindStringSubmatch(check)[1]) {
+			return check
+		}
+		return ""
+	})
+	return strings.ReplaceAll(checks, ": && ", "") + simplified
+}
+
+// ReplaceZlogArguments replaces some unquoted arguments in each call of zlog.
+func ReplaceZlogArguments(command, arguments, replacement string) string {
+	return editZlogCalls(command, func(call string) string {
+		for i := range unquoted(call) {
+			if rest, found := strings.CutPrefix(call[i:], " "+arguments); found {
+				return call[:i] + " " + replacement + rest
+			}
+		}
+		return call
+	})
+}
+
+func editZlogCalls(command string, edit func(call string) string) string {
+	var b strings.Builder
+	for call, separator := range simpleCommands(command) {
+		if strings.HasPrefix(strings.TrimPrefix(call, "sudo "), "zlog ") {
+			call = edit(call)
+		}
+		b.WriteString(call + separator)
+	}
+	return b.String()
+}
