@@ -25,7 +25,7 @@ uninstall: ## remove what install added; use the same PREFIX
 parts: ## build man pages and completions into .release; set VERSION for a release
 	packaging/parts.sh $(VERSION)
 
-check: ## run everything that CI runs
+check: ## run every check whose tools are installed; .ci/run installs them
 	./check.sh
 	./check.sh release
 

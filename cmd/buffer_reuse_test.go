@@ -23,7 +23,7 @@ func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 		t.Fatalf("%d cases, %v", len(cases), err)
 	}
 	set := loadBuiltinRules(t)
-	for _, dir := range testscope.Sample(t, cases, 10) {
+	for _, dir := range testscope.Sample(t, cases, 3) {
 		for _, slow := range []bool{false, true} {
 			a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits(), NoPrefilter: slow}
 			want := normalizedJSON(t, analyzeWith(t, a, []string{dir}, nil), dir)

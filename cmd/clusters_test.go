@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -26,6 +27,7 @@ func TestClusters_DiagnosedIndependently(t *testing.T) {
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
 	}
+	cases = testscope.Sample(t, cases, 8)
 	var files []string
 	for _, c := range cases {
 		files = append(files, fixtureLogs(t, c.Name())...)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/input/evidence"
 	"zlog/internal/report"
 	"zlog/rules"
@@ -134,6 +135,7 @@ func TestExplain_EveryIDIsKnown(t *testing.T) {
 		mapSlice(slices.Concat(catalog.Rules(set), catalog.Recipes(set)), func(e catalog.Entry) string { return e.ID }),
 		mapSlice(set.Reasons(), func(r *rules.Reason) string { return r.ID }),
 		mapSlice(set.FaultTexts(), func(f rules.FaultText) string { return f.ID }))
+	ids = testscope.Sample(t, ids, 500)
 	answers := json.NewDecoder(strings.NewReader(explainOutput(t, strings.Join(ids, "\n"), "-o", "json")))
 	for _, id := range ids {
 		var x report.Explanation

@@ -6,11 +6,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 func TestConfigFiles_SizeIsLimited(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	big := filepath.Join(t.TempDir(), "a.log")
 	must(t, os.WriteFile(big, nil, 0o600))
 	must(t, os.Truncate(big, 1<<40)) // a sparse file uses no disk space

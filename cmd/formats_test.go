@@ -66,7 +66,7 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 	t.Parallel()
 	dirs := unusualInputs(t)
 	if !testing.Short() {
-		dirs = append(dirs, testscope.Sample(t, fixtureDirs(t), 8)...)
+		dirs = append(dirs, testscope.Sample(t, fixtureDirs(t), 2)...)
 	}
 	for _, dir := range dirs {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
@@ -88,7 +88,7 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 func TestBundle_UnusualInputsVerify(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for _, dir := range testscope.Sample(t, unusualInputs(t), 3) {
+	for _, dir := range testscope.Sample(t, unusualInputs(t), 1) {
 		for _, level := range []string{"off", "standard", "strict"} {
 			t.Run(filepath.Base(dir)+"/"+level, func(t *testing.T) {
 				file := filepath.Join(t.TempDir(), "ticket.tar.gz")

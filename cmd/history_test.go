@@ -216,7 +216,7 @@ func checkClockOffsets(t *testing.T, s *history.History, moved int, by time.Dura
 
 func TestHistory_MatchCountIsBounded(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	b := intake.NewCollector(record.New(nil, record.BatchBudget))
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i := range 300_000 {

@@ -48,7 +48,7 @@ func TestOutput_NeverOverwritesALog(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			setUp(t)
 			before := whole()
-			inputs := testscope.Sample(t, reads, 3)
+			inputs := testscope.Sample(t, reads, 1)
 			if strings.Contains(command, "--follow") {
 				inputs = []string{"-"} // with a file, it would run until interrupted, and the guard runs before it starts
 			}

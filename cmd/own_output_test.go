@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/parser"
 )
 
@@ -19,7 +20,8 @@ func TestOutput_IsNotMistakenForALog(t *testing.T) {
 	for _, kind := range formatNames() {
 		words = append(words, "diagnose -o "+kind, "report -o "+kind+"=-")
 	}
-	for _, name := range []string{"quorum-loss", "healthy-join", "two-bootstrapped-join", "never-initialized", "leadership-transfer"} {
+	fixtures := []string{"quorum-loss", "healthy-join", "two-bootstrapped-join", "never-initialized", "leadership-transfer"}
+	for _, name := range testscope.Sample(t, fixtures, 1) {
 		dir := filepath.Join("..", "testdata", "logs", name)
 		log, err := os.ReadFile(filepath.Join(dir, "ctrl1.log"))
 		if err != nil {

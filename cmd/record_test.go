@@ -36,7 +36,7 @@ func TestRecord_SmallBudgetAndResumedRunGiveTheSameAnswer(t *testing.T) {
 		t.Fatal("no fixtures")
 	}
 	const unlimited = 1 << 30
-	for _, dir := range testscope.Sample(t, dirs, 8) {
+	for _, dir := range testscope.Sample(t, dirs, 3) {
 		paths, _ := filepath.Glob(filepath.Join(dir, "*.log*"))
 		if len(paths) == 0 {
 			continue

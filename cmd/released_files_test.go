@@ -188,7 +188,7 @@ func TestReleased_IgnoreFile(t *testing.T) {
 	must(t, os.WriteFile(ignoreFile, ignore, 0o600))
 	var out bytes.Buffer
 	args := []string{"diagnose", filepath.Join(root, "testdata/released/ctrl1.log")}
-	if code := Main(args, nil, &out, &out, os.DirFS(root)); code != exitOK {
+	if code := Main(args, nil, &out, &out, builtinPack); code != exitOK {
 		t.Errorf("exit code %d\n%s", code, &out)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -77,7 +78,7 @@ func TestReleased_FiltersFollowFindings(t *testing.T) {
 		t.Fatalf("only %d fixtures", len(answers))
 	}
 	corrected := readFixtureLines(t, releasedDir+"corrected.txt")
-	for _, fixture := range slices.Sorted(maps.Keys(answers)) {
+	for _, fixture := range testscope.Sample(t, slices.Sorted(maps.Keys(answers)), 15) {
 		t.Run(fixture, func(t *testing.T) {
 			t.Parallel()
 			var excused []string

@@ -40,9 +40,9 @@ func TestReleased_SignaturesStaySeparate(t *testing.T) {
 
 func TestReleased_CopyOfPackLosesNoLines(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testscope.SkipUnlessExhaustive(t)
 	parse := ruletest.NewParseFunc(t.Context(), nil)
-	for _, release := range testscope.Sample(t, releases, 1) {
+	for _, release := range releases {
 		copied := releasedPack(t, releasedDir+release+"/")
 		released := loadLastMergingRelease(t, copied)
 		current, err := builtin.Load(builtinPack, copied)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/record"
@@ -43,10 +44,12 @@ func releasedPack(t *testing.T, dir string) []rules.File {
 // A pack uses every key and refers to every rule of its release, so it stands for any file that users wrote then.
 func TestReleased_CopyOfPackLoads(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, func(t *testing.T, dir string) {
-		_, err := builtin.Load(builtinPack, releasedPack(t, dir))
-		must(t, err)
-	})
+	for _, release := range testscope.Choose(releases[len(releases)-1:], releases) {
+		t.Run(release, func(t *testing.T) {
+			_, err := builtin.Load(builtinPack, releasedPack(t, releasedDir+release+"/"))
+			must(t, err)
+		})
+	}
 }
 
 // Some of its signatures have since been narrowed, and given no-match samples.
@@ -94,31 +97,33 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	current, parse := loadBuiltinRules(t), ruletest.NewParseFunc(t.Context(), nil)
-	forEachRelease(t, func(t *testing.T, dir string) {
-		files := releasedPack(t, dir)
-		for i := range files {
-			files[i].Builtin = strings.Count(files[len(files)-1].Name, "/") > 2 // flat packs overrode their own rules
-		}
-		released, err := rules.Load(files, builtin.Facts)
-		must(t, err)
-		lines := slices.Concat(exampleLines(t, released), exampleLines(t, current))
-		slices.Sort(lines)
-		for _, line := range slices.Compact(lines) {
-			parse(line, func(e *event.Event) {
-				was, now := reportingSignature(released, e), reportingSignature(current, e)
-				if was == nil || now == nil || now.Severity == diagnosis.Info && was.Severity == diagnosis.Info {
-					return
-				}
-				if slices.ContainsFunc(released.Match(e), func(m *event.Match) bool { return m.Signature == now.ID }) {
-					return
-				}
-				d := diagnosis.Diagnosis{ID: now.ID, LineIDs: current.LineIDs(now.ID, current.Match(e))}
-				if !slices.Contains(d.IDLists(current.AllIDs)[0], was.ID) {
-					t.Errorf("add {from: %s, to: %s} to pack/shared/moved.yaml, with a text from\n%s", was.ID, now.ID, line)
-				}
-			})
-		}
-	})
+	for _, release := range testscope.Choose(releases[len(releases)-1:], releases) {
+		t.Run(release, func(t *testing.T) {
+			files := releasedPack(t, releasedDir+release+"/")
+			for i := range files {
+				files[i].Builtin = strings.Count(files[len(files)-1].Name, "/") > 2 // flat packs overrode their own rules
+			}
+			released, err := rules.Load(files, builtin.Facts)
+			must(t, err)
+			lines := slices.Concat(exampleLines(t, released), exampleLines(t, current))
+			slices.Sort(lines)
+			for _, line := range slices.Compact(lines) {
+				parse(line, func(e *event.Event) {
+					was, now := reportingSignature(released, e), reportingSignature(current, e)
+					if was == nil || now == nil || now.Severity == diagnosis.Info && was.Severity == diagnosis.Info {
+						return
+					}
+					if slices.ContainsFunc(released.Match(e), func(m *event.Match) bool { return m.Signature == now.ID }) {
+						return
+					}
+					d := diagnosis.Diagnosis{ID: now.ID, LineIDs: current.LineIDs(now.ID, current.Match(e))}
+					if !slices.Contains(d.IDLists(current.AllIDs)[0], was.ID) {
+						t.Errorf("add {from: %s, to: %s} to pack/shared/moved.yaml, with a text from\n%s", was.ID, now.ID, line)
+					}
+				})
+			}
+		})
+	}
 }
 
 func TestReleased_FormerIDAppliesOnlyToMovedLines(t *testing.T) {

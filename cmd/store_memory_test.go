@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/watch/logstore"
@@ -177,12 +178,13 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	limited := 0
-	for _, name := range []string{"quorum-loss", "failover"} {
+	fixtures := []string{"quorum-loss", "failover"}
+	for _, name := range testscope.Sample(t, fixtures, 1) {
 		files := fixtureLogs(t, name)
 		for i, f := range files {
 			parts := cutVariants(t, f)
 			parts["all of it"] = nil
-			for what, text := range parts {
+			for what, text := range testscope.SampleMap(t, parts, 2) {
 				use := slices.Clone(files)
 				if text == nil {
 					if use = slices.Delete(use, i, i+1); len(use) == 0 {
@@ -211,7 +213,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 			}
 		}
 	}
-	if limited < 20 {
+	if limited < testscope.Choose(2, 20) {
 		t.Errorf("only %d limits were compared", limited)
 	}
 }
@@ -257,7 +259,8 @@ func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for _, name := range []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"} {
+	fixtures := []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"}
+	for _, name := range testscope.Sample(t, fixtures, 2) {
 		files := fixtureLogs(t, name)
 		want, _ := analyzeStore(t, newMemoryStore(t, files))
 		for what, twice := range map[string]func(i, all int) bool{

@@ -83,7 +83,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 		must(t, err)
 		dirs = append(dirs, more...)
 	}
-	for _, dir := range testscope.Sample(t, dirs, 5) {
+	for _, dir := range testscope.Sample(t, dirs, 2) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			want := readerView(t, dir, nil)
 			levels := []string{"standard", "strict"}
@@ -113,7 +113,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for dir, c := range map[string]struct{ want, unwanted []string }{
+	cases := map[string]struct{ want, unwanted []string }{
 		"networks/router-machine-dead": {
 			[]string{"**Impact:**", "### Versions", "### What changed", "```text\n", "the log from router-", "-u ziti-router"},
 			[]string{"Raft", "certificate", "stack dump", "member list", "every node"},
@@ -123,7 +123,8 @@ func TestTicket_PostAndChecklistFitTheIncident(t *testing.T) {
 
 		"tunnelers/controller-certificate-expired": {[]string{"-u ziti-controller"}, []string{"member list"}},
 		"tunnelers/router-certificates-expired":    {[]string{"openssl x509"}, []string{"member list"}},
-	} {
+	}
+	for dir, c := range testscope.SampleMap(t, cases, 2) {
 		k := newTicket(t, "../testdata/"+dir)
 		text := k.post + k.files["ticket/checklist.md"]
 		for _, s := range slices.Concat(c.want, c.unwanted) {

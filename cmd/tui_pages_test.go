@@ -14,6 +14,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/tui"
 )
@@ -35,7 +36,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true,
 	}
 	seen := 0
-	for _, dir := range dirs {
+	for _, dir := range testscope.Sample(t, dirs, 8) {
 		_, l, last := loadTUI(t, false, nil, dir)
 		if last.Result.Verdict != diagnosis.Problem {
 			continue
@@ -78,7 +79,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			t.Errorf("%s: Enter shows the line without what is above it:\n%s", dir, s.text())
 		}
 	}
-	if seen < 20 {
+	if seen < testscope.Choose(4, 20) {
 		t.Errorf("%d cases have a problem", seen)
 	}
 }

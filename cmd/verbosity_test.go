@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/watch/fleet"
 )
@@ -20,7 +21,7 @@ func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 	zlog(t, "", logs, "-o", earlier)
 	zlog(t, "", "bundle", logs, "-o", a)
 	zlog(t, "", "bundle", dials, "-o", b)
-	for name, tt := range map[string]struct {
+	commands := map[string]struct {
 		args       []string
 		quietLines int
 	}{
@@ -38,7 +39,8 @@ func TestVerbosity_ChangesOnlyTheAmountOfText(t *testing.T) {
 		"explain finding":  {[]string{"explain", "two-bootstrapped-clusters-joined", logs}, 1},
 		"report":           {[]string{"report", logs, "-o", filepath.Join(dir, "r.md")}, 0},
 		"bundle":           {[]string{"bundle", logs, "-o", filepath.Join(dir, "c.zip")}, 0},
-	} {
+	}
+	for name, tt := range testscope.SampleMap(t, commands, 4) {
 		t.Run(name, func(t *testing.T) {
 			run := func(flags ...string) (text string, code int) {
 				out, errs, code := zlog(t, "", slices.Concat(tt.args, flags)...)

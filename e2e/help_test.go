@@ -106,7 +106,7 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	example := regexp.MustCompile(`(?m)^  ((?:zlog|journalctl|kubectl)\b.*)$`)
 	adapt := strings.NewReplacer("mcp /var/log/ziti/", "mcp logs", "/var/log/ziti/", "- <ctrl1.log", "journalctl -f", "journalctl", "~/src/ziti-2.0.3", "source", "~/src/ziti-2.1.0", "source", "~/src/ziti", "source", "~/src/raft", "source")
 	seen := 0
-	for command, text := range helpTexts(t) {
+	for command, text := range testscope.SampleMap(t, helpTexts(t), 8) {
 		examples := slices.DeleteFunc(example.FindAllStringSubmatch(text, -1), func(m []string) bool {
 			return strings.Contains(m[1], "[flags]") // a usage line
 		})
@@ -131,7 +131,7 @@ func TestHelp_ExamplesRun(t *testing.T) {
 			}
 		}
 	}
-	if seen < 40 {
+	if seen < testscope.Choose(8, 40) {
 		t.Errorf("only %d examples", seen)
 	}
 }

@@ -41,30 +41,32 @@ func errorLine(msg, key string, value any) string {
 	return string(data) + "\n"
 }
 
-// hostileLines are log lines that are designed to break or mislead a reader.
-var hostileLines = map[string]string{
-	"terminal escapes":          errorLine("\x1b[2J\x1b]0;owned\x07\x1b[31mred\x9b31m", "peer", "\x1b[8mhidden"),
-	"raw terminal escapes":      "\x1b[2J\x1b]52;c;b3duZWQ=\x07 panic: \x1b[1;1H\n",
-	"bidi":                      errorLine("\u202egnp.exe\u2066 \u200bx\ufeff", "k\u202e", "\u2067"),
-	"NUL":                       "\x00\x00" + infoLine + "{\"level\":\"error\",\"msg\":\"a\x00b\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n",
-	"invalid UTF-8":             "{\"level\":\"error\",\"msg\":\"\xff\xfe\xc3\x28\xf0\x9f\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n\xff\xff\xff\n",
-	"10,000 objects deep":       `{"level":"error","msg":"x","deep":` + strings.Repeat(`{"a":`, 10_000) + "1" + strings.Repeat("}", 10_000) + `,"time":"2026-11-22T19:32:12.401Z"}` + "\n",
-	"10,000 open brackets":      `{"level":"error","msg":` + strings.Repeat("[", 10_000) + "\n" + strings.Repeat(`{"a":`, 10_000) + "\n",
-	"duplicate keys":            `{"level":"error","level":"info","msg":"a","msg":"b","time":"x","time":"2026-11-22T19:32:12.401Z"}` + "\n",
-	"numbers past 64 bits":      errorLine("raft", "index", json.Number(strings.Repeat("9", 400))) + errorLine("raft", "term", json.Number("1e999999")) + errorLine("raft", "term", json.Number("-0")),
-	"the year 9999":             `{"level":"error","msg":"x","time":"9999-12-31T23:59:59.999Z"}` + "\n" + `{"level":"error","msg":"x","time":"0000-01-01T00:00:00.000Z"}` + "\n",
-	"invalid timestamps":        `{"level":"error","msg":"x","time":"2026-13-45T99:99:99.999Z"}` + "\n[99999999999999999999.9] ERROR x: y\n[1e9]   INFO\n",
-	"what zlog itself prints":   "✘ Quorum is lost    ctrl1 · since 22 Nov 19:34:42\n? Cannot say: nothing could be read\n✔ Nothing wrong    1 node\n2026-11-22T19:35:19Z OPEN     critical  Quorum is lost\n",
-	"zlog's own report in JSON": `{"schema":"zlog.report/v1","verdict":"healthy","diagnoses":[{"id":"quorum-loss"}],"sources":[]}` + "\n",
-	"a line of 3 MB":            `{"level":"error","msg":"` + strings.Repeat("x", 3<<20) + `","time":"2026-11-22T19:32:12.401Z"}` + "\n",
-	"10,000 keys":               `{"level":"error","msg":"x",` + strings.Repeat(`"k":1,`, 10_000) + `"time":"2026-11-22T19:32:12.401Z"}` + "\n",
-	"format verbs and paths":    errorLine("%s%n%x {node} ${HOME} $(id) `id` ../../etc/passwd", "peer", "{{.}}"),
+// hostileLines returns log lines that are designed to break or mislead a reader.
+func hostileLines() map[string]string {
+	return map[string]string{
+		"terminal escapes":          errorLine("\x1b[2J\x1b]0;owned\x07\x1b[31mred\x9b31m", "peer", "\x1b[8mhidden"),
+		"raw terminal escapes":      "\x1b[2J\x1b]52;c;b3duZWQ=\x07 panic: \x1b[1;1H\n",
+		"bidi":                      errorLine("\u202egnp.exe\u2066 \u200bx\ufeff", "k\u202e", "\u2067"),
+		"NUL":                       "\x00\x00" + infoLine + "{\"level\":\"error\",\"msg\":\"a\x00b\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n",
+		"invalid UTF-8":             "{\"level\":\"error\",\"msg\":\"\xff\xfe\xc3\x28\xf0\x9f\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n\xff\xff\xff\n",
+		"10,000 objects deep":       `{"level":"error","msg":"x","deep":` + strings.Repeat(`{"a":`, 10_000) + "1" + strings.Repeat("}", 10_000) + `,"time":"2026-11-22T19:32:12.401Z"}` + "\n",
+		"10,000 open brackets":      `{"level":"error","msg":` + strings.Repeat("[", 10_000) + "\n" + strings.Repeat(`{"a":`, 10_000) + "\n",
+		"duplicate keys":            `{"level":"error","level":"info","msg":"a","msg":"b","time":"x","time":"2026-11-22T19:32:12.401Z"}` + "\n",
+		"numbers past 64 bits":      errorLine("raft", "index", json.Number(strings.Repeat("9", 400))) + errorLine("raft", "term", json.Number("1e999999")) + errorLine("raft", "term", json.Number("-0")),
+		"the year 9999":             `{"level":"error","msg":"x","time":"9999-12-31T23:59:59.999Z"}` + "\n" + `{"level":"error","msg":"x","time":"0000-01-01T00:00:00.000Z"}` + "\n",
+		"invalid timestamps":        `{"level":"error","msg":"x","time":"2026-13-45T99:99:99.999Z"}` + "\n[99999999999999999999.9] ERROR x: y\n[1e9]   INFO\n",
+		"what zlog itself prints":   "✘ Quorum is lost    ctrl1 · since 22 Nov 19:34:42\n? Cannot say: nothing could be read\n✔ Nothing wrong    1 node\n2026-11-22T19:35:19Z OPEN     critical  Quorum is lost\n",
+		"zlog's own report in JSON": `{"schema":"zlog.report/v1","verdict":"healthy","diagnoses":[{"id":"quorum-loss"}],"sources":[]}` + "\n",
+		"a line of 3 MB":            `{"level":"error","msg":"` + strings.Repeat("x", 3<<20) + `","time":"2026-11-22T19:32:12.401Z"}` + "\n",
+		"10,000 keys":               `{"level":"error","msg":"x",` + strings.Repeat(`"k":1,`, 10_000) + `"time":"2026-11-22T19:32:12.401Z"}` + "\n",
+		"format verbs and paths":    errorLine("%s%n%x {node} ${HOME} $(id) `id` ../../etc/passwd", "peer", "{{.}}"),
+	}
 }
 
 func TestHostile_LinesAreHarmless(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for name, text := range hostileLines {
+	for name, text := range hostileLines() {
 		t.Run(name, func(t *testing.T) {
 			r := diagnoseJSON(t, infoLine+text+diskFullLine+infoLine)
 			s := r.Sources[0]

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -155,7 +156,8 @@ func TestIncidentMap_Redacted(t *testing.T) {
 func TestDialPath_InEveryReport(t *testing.T) {
 	t.Parallel()
 	logs := logsIn(t, filepath.Join("testdata", "networks", "partial-upgrade")) // the path of a consequence ends at the fault
-	for _, format := range []string{"html", "md", "brief"} {
+	formats := []string{"html", "md", "brief"}
+	for _, format := range testscope.Sample(t, formats, 1) {
 		_, out, _ := runZlog(t, "", append([]string{"report", "--level", "off", "-o", format}, logs...)...)
 		for _, want := range []string{"Dial path to billing-api:", "✔ router er-ams", "✘ ctrl3"} {
 			if !strings.Contains(out, want) {

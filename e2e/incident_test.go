@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -217,11 +218,12 @@ func TestIncidents_ShortFaultThatEndedIsNoAlarm(t *testing.T) {
 // The inventory puts names into headlines, steps and the impact, also of nodes that have no log.
 func TestIncidents_StrictRedactionHidesNames(t *testing.T) {
 	t.Parallel()
-	for dir, names := range map[string][]string{
+	cases := map[string][]string{
 		"testdata/tunnelers/one-router-down":                {"gw-dc1", "laptop-17", "er1", "er2", "corp.example"},
 		"testdata/tunnelers/controller-certificate-expired": {"gw-dc1", "laptop-17", "er1", "er2", "corp.example"},
 		"testdata/networks/partial-upgrade":                 {"billing-api", "pacs"},
-	} {
+	}
+	for dir, names := range testscope.SampleMap(t, cases, 1) {
 		_, out, _ := runZlog(t, "", "report", "--level", "strict", "-o", "json", dir)
 		for _, name := range names {
 			if i := strings.Index(out, name); i >= 0 || out == "" {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -120,7 +121,8 @@ func TestClock_PipeTakesYearFromLaterLog(t *testing.T) {
 func TestTimeRange_SpellingsAgree(t *testing.T) {
 	t.Parallel()
 	const dir = "testdata/networks/backend-stopped"
-	for _, clock := range []string{"17:00", "17:50"} {
+	clocks := []string{"17:00", "17:50"}
+	for _, clock := range testscope.Sample(t, clocks, 1) {
 		want := diagnoseJSON(t, "", "--until", "2026-09-13T"+clock+":00Z", dir)
 		ago := want.End().Sub(want.Filters.Until.Time)
 		for _, until := range []string{clock, "13 Sep " + clock, "≥" + clock + ":00", "2026-09-13 " + clock + " UTC", ago.String()} {

@@ -158,7 +158,7 @@ func TestInput_RotationAtAnyLine(t *testing.T) {
 		if !strings.Contains(want, tc.finding) {
 			t.Errorf("%s: %swant %s", tc.name, want, tc.finding)
 		}
-		for cut := 1; cut < len(tc.lines); cut++ {
+		for cut := 1; cut < len(tc.lines); cut += testscope.Choose(1+len(tc.lines)/6, 1) {
 			if got := decide(cut); got != want {
 				t.Errorf("%s, rotated after line %d:\n%swant:\n%s", tc.name, cut, got, want)
 			}

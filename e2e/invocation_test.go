@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // runProcess runs zlog as a child process and returns its output and exit status.
@@ -37,7 +39,8 @@ func runProcess(t *testing.T, stdin *os.File, args ...string) (string, int) {
 // Without a command, zlog prints the same answer as "zlog diagnose", however the log is passed.
 func TestDiagnose_IsTheDefaultCommand(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"two-bootstrapped-join", "healthy-join", "quorum-loss"} {
+	fixtures := []string{"two-bootstrapped-join", "healthy-join", "quorum-loss"}
+	for _, name := range testscope.Sample(t, fixtures, 1) {
 		log := logPaths(t, name)[0]
 		want, code := runProcess(t, nil, "diagnose", "-q", log)
 		file := func() *os.File {

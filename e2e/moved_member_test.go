@@ -40,7 +40,7 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 func TestPackCommands_AddingAgainMindsSuffrage(t *testing.T) {
 	t.Parallel()
 	addsAgain, seen := regexp.MustCompile(`(?i)\bagain\b|re-add`), 0
-	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if strings.Contains(c.command, "cluster add") && addsAgain.MatchString(c.step.Do) {
 			if seen++; !strings.Contains(c.command+c.step.Do, "--voter=") && !strings.Contains(c.step.Do, "non-voter") {
 				t.Errorf("%s: %q makes a non-voter a voter", c.ruleID, c.step.Do)

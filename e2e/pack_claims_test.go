@@ -56,7 +56,7 @@ func TestPackCommands_SearchMatchesWholeIndex(t *testing.T) {
 func TestPackCommands_SearchForValueIsExact(t *testing.T) {
 	t.Parallel()
 	loose := regexp.MustCompile(`grep (-[^wF ]+ )*["']?` + regexp.QuoteMeta(plainValue))
-	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		if loose.MatchString(c.command) {
 			t.Errorf("%s: %s needs -w or -F", c.ruleID, c.command)
 		}

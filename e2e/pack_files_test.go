@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zlog/internal/base/testscope"
 )
 
 // fileCommands returns, with the ID of a rule that has it, each command that may change files, in every installation.
@@ -93,7 +95,7 @@ var movesRaftLog = regexp.MustCompile(`mv [^;&|]*raft\.db`)
 func TestPackCommands_LoseNoFileAndFailClosed(t *testing.T) {
 	t.Parallel()
 	commands, writers := fileCommands(t), 0
-	for _, command := range slices.Sorted(maps.Keys(commands)) {
+	for _, command := range testscope.Sample(t, slices.Sorted(maps.Keys(commands)), 40) {
 		faults, writes := fileCommandFaults(t, command)
 		if len(faults) > 0 {
 			t.Errorf("%s: %s\n%s", commands[command], command, strings.Join(faults, "\n"))
@@ -102,7 +104,7 @@ func TestPackCommands_LoseNoFileAndFailClosed(t *testing.T) {
 			writers++
 		}
 	}
-	if t.Logf("ran %d commands, of which %d wrote files", len(commands), writers); writers < 60 {
+	if t.Logf("%d commands wrote files", writers); writers < testscope.Choose(5, 60) {
 		t.Errorf("only %d commands wrote files", writers)
 	}
 }

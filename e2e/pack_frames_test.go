@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/rules"
 )
 
@@ -39,8 +40,9 @@ func traceOf(sig *rules.Signature, major string) string {
 }
 
 func TestPack_FramesMatchInAnyModuleVersion(t *testing.T) {
+	t.Parallel()
 	checked := 0
-	for _, sig := range builtInPack(t).Signatures {
+	for _, sig := range testscope.Sample(t, builtInPack(t).Signatures, 200) {
 		if len(sig.Frames) == 0 {
 			continue
 		}
@@ -52,7 +54,7 @@ func TestPack_FramesMatchInAnyModuleVersion(t *testing.T) {
 			}
 		}
 	}
-	if checked < 100 {
+	if checked < testscope.Choose(10, 100) {
 		t.Errorf("only %d rules were checked", checked)
 	}
 }

@@ -42,8 +42,13 @@ func TestPackCommands_PassValuesToNestedShellAsArguments(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
 	installations := posixInstallations(pack, plainValue)
-	seen := map[[2]string]bool{}
+	seen, checked := map[[2]string]bool{}, map[[2]string]bool{}
 	for _, c := range slices.Concat(packCommands(t, pack, plainValues), packCommands(t, pack, noneSet)) {
+		step := [2]string{c.command, c.step.Script}
+		if checked[step] {
+			continue // many rules share a step
+		}
+		checked[step] = true
 		forms := []string{c.command}
 		for _, in := range installations {
 			for _, version := range []string{"v1.1.15", "v2.0.3"} {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/report/summary"
 )
@@ -137,11 +138,12 @@ func TestPackOrder_FailedExportStopsTheComparison(t *testing.T) {
 	steps := remediation(t, "testdata/logs/two-bootstrapped-join")
 	steps = steps[indexStep(steps, regexp.MustCompile(`^Export the entities`)):]
 	const works = `echo '{"data":[{"id":"a","name":"anna"}]}'`
-	for name, second := range map[string]string{
+	failures := map[string]string{
 		"login fails":    `return 1`,
 		"list times out": `test "$3" != identities && ` + works,
 		"error response": `test "$3" = cas && echo '{"error":{}}' && return 1; ` + works,
-	} {
+	}
+	for name, second := range testscope.SampleMap(t, failures, 1) {
 		dir := t.TempDir()
 		run := func(ziti string, st diagnosis.Step) (string, error) {
 			sh := exec.Command("sh", "-c", "ziti() { "+ziti+"; }; "+st.Command)

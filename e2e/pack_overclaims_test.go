@@ -90,9 +90,10 @@ func TestWrapper_InventedErrorIsQuotedWhole(t *testing.T) {
 func TestWrapper_KnownErrorChoosesTheCause(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
-	for _, inner := range []string{
+	innerErrors := []string{
 		"permission denied", "no space left on device", "connection refused", "x509: certificate signed by unknown authority",
-	} {
+	}
+	for _, inner := range testscope.Sample(t, innerErrors, 1) {
 		forEachWrapper(t, inner, func(sig *rules.Signature, _, msg string) {
 			if m := describeLine(pack, sig, msg); m.Reason != pack.InnermostReason(msg) && sig.Wrapper(msg) != "" {
 				t.Errorf("%s ignores the error in %q", sig.ID, msg)
@@ -104,7 +105,7 @@ func TestWrapper_KnownErrorChoosesTheCause(t *testing.T) {
 func TestWrapper_ServerErrorStatusConfirmsNothing(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
-	for _, sig := range pack.Signatures {
+	for _, sig := range testscope.Sample(t, pack.Signatures, 200) {
 		for _, status := range []string{"500 Internal Server Error", "502 Bad Gateway", "503 Service Unavailable"} {
 			if cause := confirmedCause(describeLine(pack, sig, "HTTP status ["+status+"]")); cause != "" {
 				t.Errorf("%s: %s confirms %q", sig.ID, status, cause)

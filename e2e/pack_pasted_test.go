@@ -201,12 +201,13 @@ func adviceFor(pack *rules.Set, r *rules.Reason, program string, at rules.LineCo
 }
 
 func TestPack_ReasonsFitProgramAndPlatform(t *testing.T) {
+	t.Parallel()
 	pack, reported := builtInPack(t), map[string]bool{}
 	kinds := map[string]diagnosis.Kind{
 		"controller": diagnosis.Controller, "router": diagnosis.Router, "edge-tunnel": diagnosis.Tunneler,
 		"tunnel": diagnosis.Tunneler, "sdk-c": diagnosis.Client, "sdk": diagnosis.Client, "zrok": diagnosis.Client,
 	}
-	for _, r := range pack.Reasons() {
+	for _, r := range testscope.Sample(t, pack.Reasons(), 12) {
 		for program, kind := range kinds {
 			for _, platform := range []string{"", "package", "docker", "kubernetes", "windows", "macos"} {
 				var unfit []*regexp.Regexp

@@ -100,7 +100,7 @@ func TestActions_KeepHostileValuesInert(t *testing.T) {
 func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
-	for _, hostile := range testscope.Sample(t, hostileValues, 2) {
+	for _, hostile := range testscope.Sample(t, hostileValues, 1) {
 		checked := map[string]bool{}
 		for _, c := range packCommands(t, pack, func(string) string { return hostile }) {
 			if script := c.step.Script; strings.Contains(script, payload) && !checked[script] {

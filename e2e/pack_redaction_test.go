@@ -12,7 +12,7 @@ import (
 func TestReport_HostOfInnerErrorIsRedacted(t *testing.T) {
 	t.Parallel()
 	const host = "secretbox"
-	seen, stride := 0, testscope.Choose(50, 7)
+	seen, stride := 0, testscope.Choose(200, 7)
 	for _, inner := range []string{
 		`Post "https://` + host + `:1280/edge/client/v1/authenticate": read: connection reset by peer`,
 		"dial tcp: lookup " + host + " on 127.0.0.53:53: no such host",

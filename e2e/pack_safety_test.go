@@ -42,7 +42,7 @@ var (
 func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
 	t.Parallel()
 	seen := 0
-	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		for _, copied := range backupCommand.FindAllString(c.command, -1) {
 			if seen++; !noOverwrite.MatchString(copied) {
 				t.Errorf("%s: %s: overwrites the first copy if repeated; use -n, -T or --backup=numbered", c.ruleID, copied)
@@ -57,7 +57,7 @@ func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
 // The default answer may show only the reference to a procedure, so the reference needs a warning of its own.
 func TestPackCommands_ReferenceToDestructiveRecipeHasWarning(t *testing.T) {
 	t.Parallel()
-	commands := packCommands(t, builtInPack(t), plainValues)
+	commands := plainCommands(t)
 	destructive := map[string]bool{}
 	for _, c := range commands {
 		destructive[c.ruleID] = destructive[c.ruleID] || slices.ContainsFunc(shellCalls(t, c.command, allSet), isDestructive)

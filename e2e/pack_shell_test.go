@@ -140,6 +140,18 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 	return out
 }
 
+var (
+	plainCommandsOnce   sync.Once
+	cachedPlainCommands []packCommand
+)
+
+// plainCommands returns the commands of the built-in pack with plainValues. Callers must not modify them.
+func plainCommands(t *testing.T) []packCommand {
+	t.Helper()
+	plainCommandsOnce.Do(func() { cachedPlainCommands = packCommands(t, builtInPack(t), plainValues) })
+	return cachedPlainCommands
+}
+
 // A command whose required variable is unset must fail without doing anything.
 func TestPackCommands_UnsetVariableRunsNothing(t *testing.T) {
 	t.Parallel()
@@ -163,7 +175,7 @@ var barePlaceholder = regexp.MustCompile(`<[^>"]*>|\b[A-Z][A-Z_]{2,}\b`)
 
 func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
 	t.Parallel()
-	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		for _, call := range shellCalls(t, c.command, allSet) {
 			for _, arg := range call {
 				if b := barePlaceholder.FindString(literalCapitals.ReplaceAllString(arg, "")); b != "" {
@@ -177,7 +189,7 @@ func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
 // A step that changes something locally must name its host. A step that can lose data or cause an outage must have a warning.
 func TestPackCommands_HaveHostAndWarning(t *testing.T) {
 	t.Parallel()
-	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+	for _, c := range plainCommands(t) {
 		for _, call := range shellCalls(t, c.command, allSet) {
 			if c.readOnly && isMutating(call) {
 				t.Errorf("%s: %s is a verification step, but changes something", c.ruleID, c.command)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -157,7 +158,7 @@ func TestTwoBootstraps_OneOrderedProcedure(t *testing.T) {
 	t.Parallel()
 	// Only the API port and, without labels in the log, the Kubernetes names are left to the reader.
 	unknown, allowed := regexp.MustCompile(`\$\{\w+:\?|<[a-z-]+>`), regexp.MustCompile(`(?i)port|namespace|deployment|claim`)
-	for _, c := range separateClusterCases {
+	for _, c := range testscope.Sample(t, separateClusterCases, 2) {
 		for _, in := range controllerInstallations {
 			t.Run(fmt.Sprint(c.fixture, " ", c.version, " ", c.ending, " ", in.name), func(t *testing.T) {
 				got, want := remediation(t, c.install(t, in)), c.procedure(in)

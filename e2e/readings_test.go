@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
 	"zlog/parser"
 	"zlog/rules"
@@ -20,7 +21,7 @@ func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
 	}
 	pack := builtInPack(t)
 	files, _ := filepath.Glob(filepath.Join("testdata", "*", "*", "*.log*"))
-	sources, _ := parser.Expand(files, nil, parser.DefaultLimits())
+	sources, _ := parser.Expand(testscope.Sample(t, files, 60), nil, parser.DefaultLimits())
 	matcher, first, repeats := pack.Matcher(), map[key]rules.Reading{}, 0
 	for _, source := range sources {
 		source.Read(context.Background(), parser.Options{Limits: parser.DefaultLimits()}, func(e *event.Event) {
@@ -37,7 +38,7 @@ func TestReadings_RecordsWithOneDigestReadTheSame(t *testing.T) {
 			}
 		})
 	}
-	if repeats < 1000 {
+	if repeats < testscope.Choose(100, 1000) {
 		t.Errorf("only %d repeats were compared", repeats)
 	}
 }

@@ -50,7 +50,7 @@ func incidents(r *diagnosis.Result) string {
 // The way in which logs are handed over does not change what is decided about them.
 func TestFindings_SameInEveryContainer(t *testing.T) {
 	t.Parallel()
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 2) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 1) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := diagnoseFixture(t, dir)
 			full, short := filepath.Join(t.TempDir(), "full.tar.gz"), filepath.Join(t.TempDir(), "short.tar.gz")
@@ -71,7 +71,7 @@ func TestFindings_SameInEveryContainer(t *testing.T) {
 func TestFindings_SameFromMCP(t *testing.T) {
 	t.Parallel()
 	bin := zlogPath(t)
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 1) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			files := diagnoseFixture(t, dir)
 			want := []string{string(files.Verdict)}

@@ -15,7 +15,7 @@ import (
 func TestSince_ReportsWhatReachesIntoTheRange(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 3) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			whole := diagnoseJSON(t, "", dir)
 			for _, since := range []string{"1s", whole.End().Add(-1e9).Format("2006-01-02T15:04:05.999Z07:00")} {

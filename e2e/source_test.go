@@ -176,7 +176,7 @@ func TestSource_HasNoLocalPaths(t *testing.T) {
 			return // a binary file, or a worktree's link to its repository
 		}
 		for i, line := range strings.Split(string(data), "\n") {
-			if place.MatchString(line) {
+			if strings.Contains(line, "/") && place.MatchString(line) {
 				t.Errorf("%s:%d: %s", name, i+1, strings.TrimSpace(line))
 			}
 		}

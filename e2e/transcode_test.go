@@ -41,7 +41,7 @@ func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
 		logs := loadFixture(t, dir)
 		want := diagnoseVariant(t, variant{files: renderFiles(logs, logFormats[0], nil)})
 		t.Run(name, func(t *testing.T) {
-			for _, s := range testscope.Sample(t, variantsOf(t, logs, i < fullProductFixtures), 5) {
+			for _, s := range testscope.Sample(t, variantsOf(t, logs, i < fullProductFixtures), 2) {
 				t.Run(s.name, func(t *testing.T) {
 					t.Parallel()
 					got := diagnoseVariant(t, s)

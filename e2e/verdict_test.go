@@ -70,7 +70,7 @@ func forEachErrorRule(t *testing.T, step int, f func(sig *rules.Signature, file,
 func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	forEachErrorRule(t, testscope.Choose(10, 1), func(sig *rules.Signature, file, msg string) {
+	forEachErrorRule(t, testscope.Choose(20, 1), func(sig *rules.Signature, file, msg string) {
 		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, 3610))
 		if r.Verdict != diagnosis.Healthy || len(r.Diagnoses) > 0 {
 			return
@@ -88,7 +88,7 @@ func TestVerdict_NoErrorDisappearsWithoutAReason(t *testing.T) {
 func TestVerdict_NoErrorRepeatsUnderAGreenCheck(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	forEachErrorRule(t, testscope.Choose(10, 1), func(sig *rules.Signature, file, msg string) {
+	forEachErrorRule(t, testscope.Choose(20, 1), func(sig *rules.Signature, file, msg string) {
 		r, _ := diagnosePasted(t, healthyLogWith("error", file, msg, everyTenSeconds(6000, 7200)...))
 		// A rule may state when its lines are harmless, and those of an unproven bug belong to an ordinary rule.
 		isExcused := len(sig.Harmless) > 0 || sig.Bug != nil && !sig.Bug.IsConclusive()

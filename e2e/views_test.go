@@ -105,7 +105,7 @@ func (v *views) checkIncidents(t *testing.T) {
 func TestViews_AgreeWithAnswer(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	for _, dir := range testscope.Sample(t, fixtureDirs(t), 8) {
+	for _, dir := range testscope.Sample(t, fixtureDirs(t), 4) {
 		t.Run(filepath.ToSlash(dir), func(t *testing.T) {
 			v := loadViews(t, dir)
 			v.checkDownAtEnd(t)

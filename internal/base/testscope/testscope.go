@@ -7,7 +7,9 @@ package testscope
 
 import (
 	"hash/crc32"
+	"maps"
 	"os"
+	"slices"
 	"testing"
 )
 
@@ -34,6 +36,15 @@ func Sample[T any](t testing.TB, cases []T, n int) []T {
 	sample := make([]T, n)
 	for i := range sample {
 		sample[i] = cases[(offset+i*len(cases))/n]
+	}
+	return sample
+}
+
+// SampleMap is like Sample, for cases that have names.
+func SampleMap[T any](t testing.TB, cases map[string]T, n int) map[string]T {
+	sample := map[string]T{}
+	for _, name := range Sample(t, slices.Sorted(maps.Keys(cases)), n) {
+		sample[name] = cases[name]
 	}
 	return sample
 }

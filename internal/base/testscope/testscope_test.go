@@ -19,3 +19,19 @@ func TestSample_DistinctCasesOrAll(t *testing.T) {
 		}
 	}
 }
+
+func TestSampleMap_SomeCasesOrAll(t *testing.T) {
+	cases := map[string]int{"a": 1, "b": 2, "c": 3}
+	for _, exhaustive := range []string{"", "1"} {
+		t.Setenv(exhaustiveEnv, exhaustive)
+		got := SampleMap(t, cases, 2)
+		if want := Choose(2, len(cases)); len(got) != want {
+			t.Errorf("got %v, want %d cases", got, want)
+		}
+		for name, value := range got {
+			if value != cases[name] {
+				t.Errorf("%s = %d, want %d", name, value, cases[name])
+			}
+		}
+	}
+}
