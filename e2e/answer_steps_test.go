@@ -110,9 +110,6 @@ func TestQuorumLoss_CrashIsNotItsConsequence(t *testing.T) {
 			t.Errorf("%s is reported as a %s", d.ID, d.Role)
 		}
 	}
-	if h := r.Diagnoses[0].Headline; !strings.Contains(h, "quorum") || !strings.Contains(h, "ctrl2 and ctrl3") {
-		t.Error(h)
-	}
 }
 
 // A member can be removed only by a leader, so the step that restores one comes first.

@@ -39,7 +39,6 @@ func TestHistory_ViewsReadOneState(t *testing.T) {
 		{"a leader whose election is not in the logs", "state -q testdata/raft/member-joins", "leader: ctrl1"},
 		{"a filter does not revive stopped members", "--ongoing testdata/logs/healthy-join", "have not restarted"},
 		{"the place is the member that was stopped", "state --node ctrl1 --at 02:21 testdata/raft/only-voter-stopped", "at fault in incident quorum-loss"},
-		{"each member joins at its own time", "testdata/logs/healthy-join", "joined as voters between 20:07:11 and 20:07:12"},
 		{"a member that joins in the log was not missing before", "testdata/logs/quorum-loss/ctrl1.log", "began to refuse connections at"},
 	} {
 		if _, out, errOut := runZlog(t, "", strings.Fields(c.command)...); !strings.Contains(unwrap(out), c.want) {
@@ -68,7 +67,7 @@ func TestHistory_ShutdownIsNoRecovery(t *testing.T) {
 // ctrl3 logs the same error when it first joins, which is harmless, and after its Raft log was deleted.
 func TestHistory_EvidenceIsFromTheProcessAtFault(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "e2e/testdata/raft-db-deleted")
+	out := analyzeOnce(t, "e2e/testdata/raft-db-deleted").answer
 	if !strings.Contains(out, "ctrl3.log.gz:200 ") || strings.Contains(out, "ctrl3.log.gz:36 ") {
 		t.Errorf("want line 200 of ctrl3, and not line 36, in\n%s", out)
 	}

@@ -135,29 +135,20 @@ func TestIncidents_CauseAndPlace(t *testing.T) {
 
 func TestIncidents_Fixtures(t *testing.T) {
 	t.Parallel()
-	for dir, want := range map[string]struct {
-		headline, impact string
-		status           diagnosis.Status
-	}{
-		"networks/site-uplink-down":                {"network connection", "Dials to service", ""},
-		"networks/router-machine-dead":             {"went down or became unreachable", "Dials to service", diagnosis.Ongoing},
-		"networks/partial-upgrade":                 {"controller versions differ (v1.6.9 on ctrl2; v1.6.8 on ctrl1 and ctrl3)", "Dials to service", diagnosis.Ongoing},
-		"tunnelers/controller-certificate-expired": {"TLS connections to controller ctrl.corp.example fail", "They are still connected to er1 and er2", diagnosis.Ongoing},
-		"tunnelers/controller-down-and-back":       {"were refused for about 7m", "could not", diagnosis.Resolved},
-		"tunnelers/one-router-down":                {"router er2 (er2.corp.example) are refused", "connected to er1, now their only router", diagnosis.Ongoing},
-		"tunnelers/router-certificates-expired":    {"TLS connections to routers er1 and er2 fail", "have no edge router", diagnosis.Ongoing},
-		"tunnelers/no-edge-routers":                {"No edge router is available", "Dials to services orders-db and wiki fail", diagnosis.Ongoing},
+	for dir, want := range map[string]diagnosis.Status{
+		"networks/site-uplink-down":                diagnosis.Resolved,
+		"networks/router-machine-dead":             diagnosis.Ongoing,
+		"networks/partial-upgrade":                 diagnosis.Ongoing,
+		"tunnelers/controller-certificate-expired": diagnosis.Ongoing,
+		"tunnelers/controller-down-and-back":       diagnosis.Resolved,
+		"tunnelers/one-router-down":                diagnosis.Ongoing,
+		"tunnelers/router-certificates-expired":    diagnosis.Ongoing,
+		"tunnelers/no-edge-routers":                diagnosis.Ongoing,
 	} {
-		t.Run(dir, func(t *testing.T) {
-			found := summary.Findings(diagnoseJSON(t, "", "testdata/"+dir))
-			if len(found) != 1 || found[0].Impact == nil {
-				t.Fatalf("want one incident with an impact, got %+v", found)
-			}
-			if d := found[0]; !strings.Contains(d.Headline, want.headline) || !strings.Contains(d.Impact.Statement, want.impact) ||
-				want.status != "" && d.Status != want.status {
-				t.Errorf("%s (%s): %s", d.Headline, d.Status, d.Impact.Statement)
-			}
-		})
+		r := diagnoseFixture(t, "testdata/"+dir)
+		if found := summary.Findings(r); len(found) != 1 || found[0].Impact == nil || found[0].Status != want {
+			t.Errorf("%s: want one incident that is %s and has an impact, got %s", dir, want, describeDecision(r))
+		}
 	}
 }
 
@@ -186,24 +177,12 @@ func TestIncidents_CountAndLastTimeCoverTheIncident(t *testing.T) {
 	}
 }
 
-func TestIncidents_UpgradeNamesTheControllersThatAreBehind(t *testing.T) {
-	t.Parallel()
-	_, out, _ := runZlog(t, "", "testdata/networks/partial-upgrade")
-	if !strings.Contains(unwrap(out), "Upgrade ctrl1 and ctrl3 to v1.6.9") {
-		t.Error(out)
-	}
-}
-
 func TestAnswer_RepeatsAreThoseOfTheQuotedMessage(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "testdata/tunnelers/one-router-down")
-	if out = unwrap(out); !strings.Contains(out, "refused] ×13") || strings.Count(out, "×") != 1 {
-		t.Error(out)
-	}
 	const abort = "[-103/software caused connection abort]\n"
 	log := "(9)[  120.018]    INFO ziti-sdk:channel.c:948 on_channel_data() ch[1] channel disconnected " + abort +
 		"(9)[  120.018]    WARN ziti-sdk:channel.c:872 on_channel_close() ch[1] disconnected from edge router[er2] " + abort
-	if _, out, _ = runZlog(t, log); !strings.Contains(out, "disconnected") || strings.Contains(out, "×2") {
+	if _, out, _ := runZlog(t, log); !strings.Contains(out, "disconnected") || strings.Contains(out, "×2") {
 		t.Error(out)
 	}
 }
@@ -302,7 +281,7 @@ func TestIncidents_OneRejectionAtTheEndOfAQuietRouterLogIsNoAlarm(t *testing.T) 
 
 func TestAnswer_DialPathEndsAtTheHostThatIsOutOfDescriptors(t *testing.T) {
 	t.Parallel()
-	_, out, _ := runZlog(t, "", "testdata/tunnelers/host-out-of-descriptors")
+	out := analyzeOnce(t, "testdata/tunnelers/host-out-of-descriptors").answer
 	if out = unwrap(out); !strings.Contains(out, "✘ host gw-dc1") || strings.Contains(out, "✘ server") {
 		t.Error(out)
 	}

@@ -27,7 +27,7 @@ func TestOpenEnd_TwoAttempts(t *testing.T) {
 // Each of three controllers has only a few of the failed logins.
 func TestOpenEnd_AttemptsOnSeveralControllers(t *testing.T) {
 	t.Parallel()
-	if _, out, _ := runZlog(t, "", "e2e/testdata/spread-logins"); !strings.Contains(out, "Too early to tell") {
+	if out := analyzeOnce(t, "e2e/testdata/spread-logins").answer; !strings.Contains(out, "Too early to tell") {
 		t.Errorf("want an open verdict:\n%s", out)
 	}
 }
