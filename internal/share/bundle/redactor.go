@@ -31,15 +31,16 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 	if err != nil {
 		return nil, err
 	}
-	known, err := redact.LoadStatements(statementsFile, data)
-	if err != nil {
-		return nil, err
+	statements := cachedStatements(string(data))
+	if statements.err != nil {
+		return nil, statements.err
 	}
+	known := *statements.config
 	files, _ := fs.Glob(pack, "pack/*/*.yaml") // reports list the rule files, whose names are not private
 	for _, f := range files {
 		known.Common = append(known.Common, strings.FieldsFunc(f, func(c rune) bool { return c < 'a' || c > 'z' })...)
 	}
-	configs := []*redact.Config{known}
+	configs := []*redact.Config{&known}
 	for _, name := range opts.Configs {
 		data, err := fileio.ReadText(name, maxConfigBytes)
 		if err != nil {
@@ -60,7 +61,7 @@ func NewRedactor(pack fs.FS, opts RedactOptions) (*redact.Redactor, error) {
 		if err != nil {
 			return nil // the analysis reports it
 		}
-		return ruleSentences(set)
+		return cachedSentences(set)
 	})
 	if err := loadMap(r, opts.MapFile); err != nil {
 		return nil, fmt.Errorf("--map %s: cannot continue the existing map: %w; remove it or choose another file",

@@ -89,7 +89,7 @@ func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, u
 	r.DeclareAffected(res)
 	r.DeclareLabels(o.Result, o.Rules.NamesInLabel) // the copy lacks them
 	set := o.Rules                                  // the redactor must not keep all of o alive
-	r.KeepCommands(func() []string { return ruleCommands(set) })
+	r.KeepCommands(func() []string { return cachedCommands(set) })
 	return &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,
 		original: res, cited: citedLines(res), dir: dir, unknown: unknown,
