@@ -102,8 +102,8 @@ func shareEverything(t *testing.T, input, level string, more ...[]string) shared
 
 func TestSharing_SameAliasesInEveryOutput(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
-	for _, level := range testscope.Sample(t, []string{"standard", "strict"}, 1) {
+	testscope.SkipUnlessExhaustive(t)
+	for _, level := range []string{"standard", "strict"} {
 		s := shareEverything(t, "../testdata/networks/bind-policy-deleted", level,
 			[]string{"bundle", "--full", "-o", "-"}, []string{"report", "-o", "brief"}, []string{"report", "-o", "md"})
 		headline, _, _ := strings.Cut(s.texts["report.markdown"], "\n")
@@ -217,7 +217,7 @@ func TestSharing_NoAliasedValueInAnyOutput(t *testing.T) {
 		defer mu.Unlock()
 		return !strings.ContainsFunc(v, func(c rune) bool { return !unicode.IsLetter(c) }) && dictionary.RedactText(v) == v
 	}
-	for name, dir := range inputs {
+	for name, dir := range testscope.SampleMap(t, inputs, 5) {
 		for _, level := range []string{"standard", "strict"} {
 			t.Run(name+"/"+level, func(t *testing.T) {
 				t.Parallel()

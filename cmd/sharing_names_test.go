@@ -77,7 +77,7 @@ func failingDials(g *nameGenerator, seed int) sharingFixture {
 func TestSharing_NoWordOfANameInAnyOutput(t *testing.T) {
 	t.Parallel()
 	for seed := range len(nameShapes) { // every shape in every role
-		if !testscope.Exhaustive() && seed%8 != 0 {
+		if !testscope.Exhaustive() && seed%16 != 0 {
 			continue
 		}
 		for _, level := range []string{"standard", "strict"} {

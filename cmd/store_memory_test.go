@@ -184,7 +184,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 		for i, f := range files {
 			parts := cutVariants(t, f)
 			parts["all of it"] = nil
-			for what, text := range testscope.SampleMap(t, parts, 2) {
+			for what, text := range parts {
 				use := slices.Clone(files)
 				if text == nil {
 					if use = slices.Delete(use, i, i+1); len(use) == 0 {
@@ -213,7 +213,7 @@ func TestStore_LimitationsMatchFiles(t *testing.T) {
 			}
 		}
 	}
-	if limited < testscope.Choose(2, 20) {
+	if limited < testscope.Choose(5, 20) {
 		t.Errorf("only %d limits were compared", limited)
 	}
 }

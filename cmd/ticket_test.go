@@ -83,7 +83,7 @@ func TestTicket_RecipientSeesWhatSenderSaw(t *testing.T) {
 		must(t, err)
 		dirs = append(dirs, more...)
 	}
-	for _, dir := range testscope.Sample(t, dirs, 2) {
+	for _, dir := range testscope.Sample(t, dirs, 1) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			want := readerView(t, dir, nil)
 			levels := []string{"standard", "strict"}

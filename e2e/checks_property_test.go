@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -64,7 +65,7 @@ func TestChecks_DamagedOutputNeverChangesTheCause(t *testing.T) {
 		}
 		settled, random := incident(output), rand.New(rand.NewPCG(1, uint64(seed)))
 		known := slices.Concat(open.Remediation, settled.Remediation)
-		for round := range 21 {
+		for round := range testscope.Choose(7, 21) {
 			damaged, combination := output, 1+round%7
 			for i, damage := range damages {
 				if combination&(1<<i) != 0 {

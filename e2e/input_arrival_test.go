@@ -177,7 +177,7 @@ func TestInput_SameAnswerHoweverLinesArrive(t *testing.T) {
 	if len(dirs) == 0 {
 		t.Fatalf("no logs in %s", *arrivalLogs)
 	}
-	for n, dir := range testscope.Sample(t, dirs, 2) {
+	for n, dir := range testscope.Sample(t, dirs, 1) {
 		var logs []*wholeLog
 		paths, _ := filepath.Glob(filepath.Join(dir, "*.log*"))
 		for _, path := range paths {
