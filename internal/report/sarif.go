@@ -63,10 +63,16 @@ func sarifRule(d *diagnosis.Diagnosis) object {
 		"help":                 object{"text": strings.Join(help, "\n\n")},
 		"defaultConfiguration": object{"level": sarifLevel(d.Severity)},
 		"properties":           object{"tags": []string{string(d.Severity), "openziti"}}}
-	if len(d.References) > 0 && strings.HasPrefix(d.References[0], "http") {
+	if len(d.References) > 0 && isWebURL(d.References[0]) {
 		rule["helpUri"] = d.References[0]
 	}
 	return rule
+}
+
+// isWebURL reports whether s can be a helpUri. A validating reader rejects the whole report for a malformed one.
+func isWebURL(s string) bool {
+	u, err := url.Parse(s)
+	return err == nil && (u.Scheme == "http" || u.Scheme == "https")
 }
 
 // sarifNotes returns the run's notifications, and whether it succeeded. A run fails if input is unreadable or

@@ -135,7 +135,7 @@ func TestSARIF_MatchesSchema(t *testing.T) {
 	}
 	empty := &diagnosis.Result{}
 	replaceNilSlices(reflect.ValueOf(empty).Elem())
-	results := map[string]*diagnosis.Result{"hostile": hostileResult(), "empty": empty}
+	results := map[string]*diagnosis.Result{"hostile strings": hostileResult(), "empty": empty}
 	for _, name := range fixtureNames {
 		results[name] = loadResult(t, name)
 	}
