@@ -79,7 +79,7 @@ signatures:
       - repair: Restart the controller if it has not restarted automatically.
         run-on: "{.at|the controller's host}"
         for: stopped
-      - prevent: Stop the dialing client or start the missing instance to prevent another panic.
+      - prevent: Until you upgrade, stop the dialing client or start the missing instance to prevent another panic.
 
   - id: defect-fabric-463-2
     same-as: defect-fabric-463

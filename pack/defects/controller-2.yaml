@@ -158,7 +158,7 @@ signatures:
       A listener with its own `identity` does not reload the certificate, and clients reject it after expiry. The
       error is legitimate if the files were never renewed.
     steps:
-      - prevent: Restart the controller whenever that certificate is renewed.
+      - repair: Restart the controller, now and whenever that certificate is renewed.
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 
@@ -291,7 +291,7 @@ signatures:
       The controller wrongly requires the role attribute claim. It discards this error and logs only `no valid
       candidate tokens were found`, which zlog reports as `enroll-token-refused`.
     steps:
-      - prevent: Configure the identity provider to always send the claim, even as an empty list.
+      - prevent: Until you upgrade, configure the identity provider to always send the claim, even as an empty list.
 
   - id: defect-ziti-3992
     title: Controller panics when a web listener fails to open

@@ -237,7 +237,7 @@ signatures:
     meaning: >-
       Each query holds a connection for five seconds, so a high query rate blocks new DNS and UDP service traffic.
     steps:
-      - prevent: Put a local caching resolver in front of the tunneler.
+      - prevent: Until you upgrade, put a local caching resolver in front of the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-374
     title: 'Tunneler cannot add its route: invalid prefix'

@@ -174,7 +174,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
     meaning: Disabling or removing an identity that has not yet reached its controller triggers the crash.
     steps:
-      - prevent: Leave the identity enabled until the controller is reachable.
+      - prevent: Until you upgrade, leave the identity enabled while the controller is unreachable.
 
   - id: defect-ziti-sdk-c-761
     title: Tunneler crashes on wake or unlock with a disabled identity
@@ -259,7 +259,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#781, fixed: [1.3.0]}
     meaning: Authenticating through the signer triggers the crash.
     steps:
-      - prevent: Set the signer's external auth URL.
+      - prevent: Until you upgrade, give every signer an external auth URL.
 
   - id: defect-ziti-tunnel-sdk-c-900
     title: Tunneler crashes at startup on an early router connection

@@ -15,7 +15,9 @@ signatures:
       A connection closed with at least 100 MB of undelivered data. Data for a slow receiver is buffered without
       limit, pinning a CPU core until the OS kills the tunneler.
     steps:
-      - prevent: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
+      - prevent: >-
+          Until you upgrade, set a memory limit on the tunneler's service or container, so that only the tunneler is
+          restarted.
     samples:
       match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 734003200 bytes of undelivered data']
       no-match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 4096 bytes of undelivered data']
@@ -425,7 +427,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#977, fixed: [1.10.3]}
     meaning: The forced refresh segfaults if the identity has not yet reached its controller.
     steps:
-      - prevent: Wait until the controller is reachable before refreshing the identity.
+      - prevent: Until you upgrade, refresh the identity only while the controller is reachable.
 
   - id: defect-ziti-sdk-c-928
     title: Tunneler hangs at 100% CPU processing timers

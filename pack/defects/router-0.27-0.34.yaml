@@ -134,12 +134,17 @@ signatures:
       The DNS server cannot bind its port, or the system resolver does not use it. Versions 0.31.1 to 0.32.2 log the
       same error and can panic later; 0.33.0 and later keep running.
     steps:
-      - repair: >-
+      - check: Read the end of the error.
+      - case: it is `permission denied`
+        repair: Grant the router CAP_NET_BIND_SERVICE, which it needs to bind port 53.
+        risky: true
+      - case: otherwise
+        repair: >-
           Set `resolver` in the tunnel binding to a free local address on port 53, and make that address the host's
           first nameserver.
-      - check: Check whether the error ends in `permission denied`.
-      - repair: If it does, grant the router CAP_NET_BIND_SERVICE, which it needs to bind port 53.
-        risky: true
+      - repair: Start the router.
+        command: '@start ziti-router'
+        run-on: the router's host
 
   - id: defect-ziti-1471
     title: Router links are missing after a controller restart

@@ -14,7 +14,7 @@ signatures:
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless. Healthy logs have it too, at info level, so only `zlog explain` recognizes it.
     steps:
-      - prevent: Give each service a unique hostname.
+      - prevent: Until you upgrade, give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
 
   - id: defect-ziti-3769

@@ -237,7 +237,7 @@ signatures:
       about 10 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
       same message.
     steps:
-      - prevent: Rebuild hosting applications with sdk-golang 1.5.4 or later.
+      - prevent: If you cannot upgrade the router yet, rebuild hosting applications with sdk-golang 1.5.4 or later.
 
   - id: defect-ziti-4202
     title: Router's wss edge listener rejects all connections
@@ -284,7 +284,7 @@ signatures:
     bug: {issue: openziti/ziti#3444, fixed: [2.0.0], since: '1.7.0'}
     meaning: The panic occurs when the OIDC client refreshes its token while both are connected.
     steps:
-      - prevent: Give each client its own identity.
+      - prevent: Until you upgrade, give each client its own identity.
 
   - id: defect-ziti-3511
     title: Router cannot proxy a service bound to 0.0.0.0

@@ -56,6 +56,7 @@ signatures:
     steps:
       - check: List the remaining links between the initiating and terminating routers.
         command: ziti fabric list links 'true limit none'
+        expect: a chain of links between them with the status up. A gap shows which link or router failed.
       - repair: Restore the failed link or router so that clients can reconnect.
       - prevent: Add a redundant path through another router.
     see-also: >-
@@ -92,6 +93,7 @@ signatures:
     steps:
       - check: Check whether the router is connected to {ctrlId|each controller}.
         command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.
       - repair: If a controller is down and has not been removed from the cluster, start it.
         command: '@start ziti-controller'
         run-on: the controller's host

@@ -63,7 +63,8 @@ diagnoses:
       - {id: router-on-record, if: {text: [fingerprint mismatch, enrollment incomplete, unknown authority]}}
     remedy:
       - check: Check the issuer of the certificate that arrives.
-        command: '@inspect-certificate {.host} {.port}'
+        command: '@inspect-control-certificate {.host} {.port}'
+        expect: your network's CA.
         run-on: the router's host
         for: not rejected-by-controller
       - repair: If it is not your CA, exempt the router's traffic from TLS inspection.
@@ -117,20 +118,24 @@ diagnoses:
     resolved-summary: The router could not authenticate with its expired certificate.
     cause: A router renews its certificate over the control channel, so it cannot renew an expired one.
     remedy:
-      - repair: If the clock is ahead of the real time, correct it instead of re-enrolling.
-        command: '@show-clock'
+      - case: the clock is ahead of the real time
+        repair: Correct the clock instead of re-enrolling.
+        command: sudo timedatectl set-ntp true
         run-on: '{node}'
+        warning: do not restart the router until the clock is correct or you have a new JWT; it could not reconnect.
         for: clock-wrong
-      - repair: 'Re-enroll the router, which keeps its ID and policies:'
+      - case: otherwise
+        repair: Re-enroll the router, which keeps its ID and policies.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         warning: >-
           do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
           certificate.
         risky: true
         for: [not clock-wrong, any]
-      - recipe: recipe-enrol-router
-        with: {router: '{node.routerId}'}
-        risky: true
-        for: [not clock-wrong, any]
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past
@@ -169,6 +174,9 @@ diagnoses:
       - prevent: Upgrade the routers to 1.6.7 or later, one at a time.
         versions: '<1.6.7'
         warning: each restart drops the connections through that router.
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     confirm:
       - command: ziti fabric list routers 'true limit none'
         expect: the `Listeners` column shows {told.ip}
@@ -205,7 +213,10 @@ diagnoses:
         command: '@disable ziti-router'
         run-on: the host with the copy
         warning: this drops the connections through that process.
-      - repair: If you need both, create and enroll a separate router for the copy.
+      - repair: >-
+          If you need both, create a separate router for the copy, and enroll it as `zlog rules show
+          recipe-use-router-token` describes.
+        command: ziti edge create edge-router {.newname|a new name} -o router.jwt
         warning: do not re-enroll the existing router for this; that would lock out the original.
     confirm:
       - command: ziti fabric list routers 'limit none'
@@ -243,10 +254,14 @@ diagnoses:
       - investigate: >-
           Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
           closing the connection.
-        command: "@log ziti-router | grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' | tail -20"
+        command: |-
+          @log ziti-router |
+            grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' |
+            tail -20
         run-on: '{node}'
       - check: If the intervals vary, measure packet loss to the controller.
         command: ping -c 100 -i 0.2 {.controller|the controller hostname}
+        expect: 0% packet loss. Otherwise, repair the network path.
         run-on: '{node}'
       - investigate: Check whether the controller logged a reason for closing the connection.
         command: '@log-recent ziti-controller 1h'

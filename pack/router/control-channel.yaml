@@ -56,12 +56,32 @@ signatures:
       - The controller still holds an older connection and logs `router already connected` for up to a minute.
       - The controller was shutting down, if `connection refused` follows.
     steps:
-      - investigate: Search the controller's log for the router's ID at that time.
-      - repair: If that log shows an expired or mismatched certificate, re-enroll the router.
-        command: zlog rules show recipe-enrol-router
+      - investigate: Find out why the controller rejected the connection.
+        command: |-
+          @log ziti-controller |
+            grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
+            tail
+        expect: a line from the same time, with the reason.
+        run-on: the controller's host
+      - case: other controllers accept the router
+        repair: Fix the one that rejects it.
+      - case: that log shows an expired or mismatched certificate
+        repair: Re-enroll the router.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         warning: re-enrolling invalidates the router's current certificate.
         risky: true
-      - repair: If other controllers accept the router, fix the one that rejects it.
+      - case: the router is disabled
+        repair: Enable it, unless it was disabled on purpose.
+        command: ziti fabric update router {node.routerId|the router ID} --disabled=false
+        risky: true
+      - case: the router was deleted by mistake
+        repair: Recreate the router and enroll it.
+        command: zlog rules show recipe-recreate-router
+        warning: enrolling replaces the router's certificates and drops its connections.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
@@ -102,8 +122,9 @@ signatures:
         cause: The controller rejected the router's own certificate.
         if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     steps:
-      - check: Compare the controller's certificate chain with the router's CA bundle.
-        command: openssl s_client -connect {.host}:{.port} -alpn ziti-ctrl -showcerts </dev/null
+      - check: Inspect the controller's certificate.
+        command: '@inspect-control-certificate {.host} {.port}'
+        expect: your network's CA as issuer, a future notAfter date, and the dialed name among the SANs.
       - repair: >-
           If the clock is correct and the controller's certificate has expired or is missing the address, reissue it.
         command: zlog rules show recipe-controller-certificate
@@ -118,6 +139,9 @@ signatures:
       - repair: If no proxy is inspecting TLS, add the controllers' root CA to `identity.ca` and restart the router.
         warning: restarting drops all connections through this router.
         for: unknown-authority
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:33:06.328Z"}'
@@ -195,23 +219,36 @@ signatures:
     steps:
       - investigate: Find the most recent connection error.
         command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
+        expect: the address that the router dialed, and why that failed.
         run-on: the router's host
-      - repair: >-
-          If the connection is refused or times out, start the controller or open its port. With `EOF`, read in the
-          controller's log why it rejects the router.
-        risky: true
-      - check: If the address in the error is outdated, find the file of saved endpoints.
-        command: "@log ziti-router | grep 'loading controller endpoints from' | tail -1"
-        run-on: the router's host
-      - check: Check that `ctrl.endpoint` is set correctly in the router's config.
-        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
-        run-on: the router's host
-      - repair: If the saved endpoints are outdated, move the file aside and restart the router.
-        command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
+      - case: the address is outdated or missing
+        repair: Correct `ctrl.endpoint` in the router's config. Then move aside the saved endpoints, which override it.
+        command: |-
+          @stop ziti-router &&
+          sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/';
+          @start ziti-router
         run-on: the router's host
         warning: >-
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
           restart drops its connections.
+      - case: the connection is refused or times out
+        repair: Start the controller, or open its port in the firewall.
+        risky: true
+      - case: the error is `EOF`
+        investigate: Find out why the controller rejects the router.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
+      - case: otherwise
+        investigate: Get the repair for that error.
+        command: '@log ziti-router | grep ''unable to connect controller'' | tail -3 | zlog'
+        run-on: the router's host
+      - repair: Start the router if it has not restarted automatically.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: any
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     see-also: >-
       `{quote:router-connected}` confirms recovery. The false timeout during a reconnect is
       openziti/ziti#4248, fixed in 2.1.0.
@@ -255,13 +292,18 @@ signatures:
     steps:
       - check: Check whether the controller is running.
         command: '@status ziti-controller'
+        expect: it is running. Otherwise, start it; the router reconnects automatically.
         run-on: the controller's host
         for: stopped
       - check: Check that the controller's control port is reachable.
         command: '@test-port {.host|the hostname of the controller} {.port|its control port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
       - investigate: If the controller was reachable, find out whether it rejected the connection.
-        command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|unenrolled router' | tail"
+        command: |-
+          @log ziti-controller |
+            grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
+            tail
         run-on: the controller's host
     samples:
       match:
@@ -446,9 +488,12 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
-      - check: If the error remains, compare the file with a generated config for the same version.
-        command: ziti create config router edge --routerName example
-        run-on: the affected host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: >-
+          it is still running after a minute. Otherwise, compare the file with the output of `ziti create config
+          router edge --routerName example`.
+        run-on: the router's host
     see-also: The router exits before logging `starting ziti router`.
     samples:
       match:

@@ -76,33 +76,44 @@ signatures:
         for: [unreachable, not lookup, connect-fails, stopped]
       - check: Check that the controller's port is reachable.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
-        for: [not eof or lookup or answered, connect-fails]
+        for: [not eof or lookup or answered, connect-fails, any]
       - repair: >-
-          If the controller is running but its port is unreachable, open the port, or correct `ctrl.endpoint` and the
-          router's saved endpoints file.
-        for: [not eof or lookup or answered, connect-fails]
+          If the controller is running but unreachable, open its port in the firewall. If it has moved, correct
+          `ctrl.endpoint` and the router's saved endpoints file.
+        for: [not eof or lookup or answered, connect-fails, any]
         risky: true
       - investigate: Find out why the controller rejected the connection.
-        command: "@log ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail"
+        command: |-
+          @log ziti-controller |
+            grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
+            tail
+        expect: a line from the same time, with the reason. No line suggests that a proxy closed the connection.
         run-on: the controller's host
         for: not not-a-rejection
-      - repair: "If the controller rejects the router's certificate as expired or mismatched, re-enroll the router:"
+      - case: the router is disabled
+        repair: Enable it, unless it was disabled on purpose.
+        command: ziti fabric update router {node.routerId|the router ID} --disabled=false
+        for: not not-a-rejection
+        risky: true
+      - case: its certificate is expired or mismatched
+        repair: Re-enroll the router.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         warning: >-
           this invalidates the router's certificate immediately. Do not re-enroll for a refused connection or a
           timeout.
         for: not not-a-rejection
         risky: true
-      - recipe: recipe-enrol-router
-        with: {router: '{node.routerId}'}
+      - case: it was deleted by mistake
+        repair: Recreate the router and enroll it.
+        command: zlog rules show recipe-recreate-router
+        warning: enrolling replaces the router's certificates and drops its connections.
         for: not not-a-rejection
-        risky: true
-      - repair: If the router is disabled, enable it. If it was deleted, create and enroll it again.
-        for: not not-a-rejection
-      - check: List the controllers that the router is connected to.
-        command: '@agent inspect router-controllers --app-type router'
-        run-on: the router's host
-        versions: '>=2.0'
+      - confirm: Confirm that the router has connected.
+        command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.
     see-also: >-
       A saved endpoints file, named in `loading controller endpoints from`, overrides `ctrl.endpoint`; move it aside
       when you change the address. The router retries with a backoff of up to 5 minutes, and existing circuits keep
@@ -138,18 +149,26 @@ signatures:
     steps:
       - check: Check the addresses of the cluster members.
         command: '@cluster list'
+        expect: '`tls:<host>:<port>` for every member.'
         run-on: the controller's host
-      - repair: If a member's address is wrong, fix it in the cluster; the router cannot override it.
+      - case: a member's address is wrong
+        repair: Fix it in the cluster; the router cannot override it.
         run-on: the controller's host
-      - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
-        command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
-        run-on: the router's host
-      - repair: If only the endpoints file is wrong, move it aside and restart the router.
-        command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
+      - case: otherwise
+        repair: >-
+          Make sure that `ctrl.endpoint` is correct in the router's config. Then move the endpoints file aside and
+          restart the router.
+        command: |-
+          @stop ziti-router &&
+          sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/';
+          @start ziti-router
         run-on: the router's host
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
           to connect to. Restarting drops all of its connections.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: controller-stopped-answering
     title: Controller stopped responding to the router's heartbeats
@@ -176,10 +195,12 @@ signatures:
     steps:
       - check: Check whether the controller is running.
         command: '@status ziti-controller'
+        expect: it is running. Otherwise, start it.
         run-on: the controller's host
         for: stopped
       - check: Check that the router can reach the controller; it reconnects automatically.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
     see-also: >-
       `{quote:router-connected}` marks recovery. Before 2.1.0, a router may keep a dead control channel
@@ -218,13 +239,17 @@ signatures:
         for: [not bad-file, any]
       - check: Confirm that the router's configuration has a correct `ctrl.endpoint`.
         command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
+        expect: '`tls:<host>:<port>`, with the controller''s current name and control port.'
         run-on: the router's host
       - repair: Restore ownership of the directory and file to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
       - repair: >-
           If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
-        command: "@stop ziti-router && sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; @start ziti-router"
+        command: |-
+          @stop ziti-router &&
+          sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/';
+          @start ziti-router
         run-on: the router's host
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
@@ -255,6 +280,7 @@ signatures:
     steps:
       - check: Check disk space and permissions, and make the file named in `error` writable.
         command: 'df -h; @list-data ziti-router'
+        expect: free space, and files that belong to the service account.
         run-on: the router's host
       - repair: >-
           If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.

@@ -43,6 +43,7 @@ signatures:
     steps:
       - check: Check whether the router has resynced, which takes up to 30 seconds.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors for this router.
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
@@ -92,6 +93,7 @@ signatures:
     steps:
       - check: Check that the router is connected to a controller, which resends the model automatically.
         command: ziti fabric inspect connected-routers
+        expect: the router in at least one controller's list.
       - repair: Restore ownership of the file to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
@@ -136,10 +138,12 @@ signatures:
         for: invalid-audience
       - check: Check the clocks for skew.
         command: '@show-clock'
+        expect: the same time everywhere. Otherwise, enable NTP on the host that is wrong.
         run-on: the router's host and the controllers' hosts
         for: [not key-missing or invalid-audience, clock-wrong]
       - check: Check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors for this router.
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         for: key-missing
       - repair: If differences remain, resync the router data model.
@@ -266,22 +270,24 @@ signatures:
     steps:
       - check: Find the CA whose `fingerprint` matches the logged `kid`.
         command: ziti edge list cas 'limit none' -j
-      - check: >-
-          If no CA matches, look for that SHA-1 fingerprint among the controllers' certificates and CA bundles, and
-          reissue the certificate with the same subject, key and SANs.
-        run-on: the controller's host
-        warning: a root CA with a different subject or key locks out every router and client.
-      - repair: >-
-          If a CA matches, reissue its certificate with the same subject and key, so that its client certificates stay
-          valid.
+        expect: one match if it is a third-party CA.
+      - case: a CA matches
+        repair: Reissue its certificate with the same subject and key, so that its client certificates stay valid.
         run-on: the host that holds that CA
-      - repair: >-
-          If a CA matches, register the reissued certificate as a second CA, adding the old CA's enrollment and external
-          ID options.
+      - case: a CA matches
+        repair: >-
+          Register the reissued certificate as a second CA, adding the old CA's enrollment and external ID options.
         command: ziti edge create ca {.newname|a new name} {.cafile|the CA file} --auth
         warning: do not delete the old CA until its clients work with the new one, or they will be locked out.
-      - repair: Verify the new CA.
+      - case: a CA matches
+        repair: Verify the new CA.
         command: ziti edge verify ca {.newname|a new name} --cacert {.cafile|the CA file} --cakey {.cakey|the CA key}
+      - case: otherwise
+        repair: >-
+          Find that SHA-1 fingerprint among the controllers' certificates and CA bundles. Reissue that certificate
+          with the same subject, key and SANs.
+        run-on: the controller's host
+        warning: a root CA with a different subject or key locks out every router and client.
     see-also: Affected clients are rejected with `client certificate not issued by a trusted CA`.
 
   - id: router-ca-of-controller-unknown
@@ -433,10 +439,11 @@ signatures:
         for: unknown-format
       - check: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
+        expect: the `kid` on one controller, ignoring colons and case.
         run-on: each controller's host
-      - repair: "If one matches, reissue that controller's certificates:"
+      - repair: If one matches, reissue that controller's certificates.
+        recipe: recipe-controller-certificate
         warning: routers and clients will reject the controller if the CA changes or a SAN is missing.
-      - recipe: recipe-controller-certificate
     see-also: >-
       If no controller matches, `kid` is a CA's fingerprint; see `client-ca-unreadable-for-router`. Controllers log the
       same error for other cluster members' keys.
@@ -484,6 +491,7 @@ signatures:
     steps:
       - check: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors for this router.
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
       - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix

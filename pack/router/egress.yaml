@@ -28,6 +28,7 @@ signatures:
         run-on: the hosting tunneler's host
       - check: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: connect-fails
       - repair: Start the hosting application or the backend server, whichever is down.
@@ -61,9 +62,9 @@ signatures:
       - cause: The router cannot remove old terminators from the controller.
         check: the router logs `remove terminator failed`.
     steps:
-      - repair: If the errors are occasional, wait for the controller to remove the terminator.
-      - check: If they persist, list the service's invalid terminators.
+      - check: List the service's invalid terminators.
         command: ziti fabric validate terminators --filter 'service="{serviceId|the service ID}"'
+        expect: none if the controller has already removed the stale one, which ends the errors.
       - repair: If that lists terminators whose hosts are gone, delete the invalid terminators.
         command: ziti fabric validate terminators --filter 'service="{serviceId|the service ID}"' --fix-invalid
         warning: record any static terminators first; they are not recreated after deletion.
@@ -102,6 +103,7 @@ signatures:
         for: peer-error-unknown
       - check: Check that the backend server is running and reachable.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the hosting tunneler's host
         for: dial-tcp
       - repair: Start the backend server, or correct its address in host.v1.
@@ -137,12 +139,14 @@ signatures:
     steps:
       - investigate: Read the hosting tunneler's log, which is the only one that records the reason.
         command: '@log-recent ziti-edge-tunnel 1h | @search hosted_service'
+        expect: the backend server's address and the error.
         run-on: the hosting tunneler's host
         for: peer-error-unknown
       - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the hosting tunneler's host
-      - repair: Start the backend server, or correct its address in host.v1.
+      - repair: If that fails, start the backend server, or correct its address in host.v1.
         for: server-down
     see-also: >-
       The circuit event's failure cause is `ROUTER_ERR_REJECTED_BY_APPLICATION` in 2.0 and later, and
@@ -167,14 +171,20 @@ signatures:
       - cause: The tunneler is still waiting for the backend server, which is offline or behind a firewall.
         check: run `nc -vz -w 5 <host> <port>` on the hosting tunneler's host.
     steps:
-      - check: Check that the hosting application is running and that its host is awake and online.
+      - investigate: Read the hosting tunneler's log from the time of the dial.
+        command: '@log-recent ziti-edge-tunnel 1h'
+        expect: an error about the backend server. Silence suggests that the tunneler is hung or was asleep.
         run-on: the hosting tunneler's host
+      - case: the hosting application is stopped, or its host is asleep or offline
+        repair: Bring the hosting application back online.
         for: stopped
-      - repair: If the hosting application is hung, restart it.
+      - case: the backend server does not respond
+        repair: >-
+          Fix it. A Go tunneler reports that error in time only if `listenOptions.connectTimeout` in host.v1 is below
+          5s.
+      - case: the hosting application is hung
+        repair: Restart it.
         run-on: the hosting tunneler's host
-      - repair: >-
-          If the backend server does not respond, fix it. A Go tunneler reports that error in time only if
-          `listenOptions.connectTimeout` in host.v1 is below 5s.
     see-also: >-
       The router first logs `sending dial request to sdk` at info level with the `circuitId`, and no result. The
       circuit event's failure cause is `ROUTER_ERR_DIAL_TIMED_OUT`.
@@ -205,8 +215,11 @@ signatures:
         check: review `LimitNOFILE` for the router's service.
         if: {text: [too many open files]}
     steps:
-      - repair: Raise `LimitNOFILE` under `[Service]` (65535 in the package), and restart the router.
+      - repair: Raise the open file limit, which is 65535 in the package, and restart the router.
         command: 'sudo systemctl edit ziti-router && @restart ziti-router'
+        write: |
+          [Service]
+          LimitNOFILE=<higher-limit>
         run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
         for: too-many-open
@@ -215,12 +228,15 @@ signatures:
         for: too-many-open
       - check: Test the connection to the backend server, from inside the container if the router runs in one.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: "{.at|the router's host}"
         for: [not too-many-open, connect-fails]
       - repair: If that fails, start the backend server, or open its port in the firewall.
         for: [not too-many-open, connect-fails, server-down]
         risky: true
-      - repair: If the address is wrong, correct it in host.v1 or the static terminator. 127.0.0.1 is the router itself.
+      - repair: >-
+          If the server is at a different address, correct it in the service's host.v1 config or static terminator.
+          127.0.0.1 is the router itself.
         command: ziti edge list service configs {.service,serviceId|the service}
         for: not too-many-open
     see-also: >-
@@ -267,12 +283,18 @@ signatures:
       - repair: Dial through an intercept, or set a fixed `address`, `port` and `protocol` in host.v1.
         warning: fixed values send every client of this config to that one destination.
         for: required-but-not
-      - check: Find the service's intercept.v1 and host.v1 configs.
+      - check: Find the name of the service's host config.
         command: ziti edge list service configs {.service,serviceId|the service}
+        expect: a config of type host.v1 or host.v2.
         for: any
       - repair: >-
           Add {requested|the destination} to `{setting|allowedAddresses}` in host.v1. If it should stay blocked,
           remove it from intercept.v1 instead.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: every identity that can dial a service with this config gains access to what you add.
         for: not required-but-not
         risky: true
@@ -322,11 +344,13 @@ signatures:
         for: unable-create-dialer
       - check: Find the terminator with the wrong Binding or Address.
         command: ziti fabric list terminators 'service="{serviceId}"'
+        expect: for a static terminator, a binding such as `transport` and an address such as `tcp:HOST:PORT`.
       - repair: >-
           Create a replacement with the intended `--binding` and the old `--cost`, `--precedence` and `--instance-id`.
         command: ziti fabric create terminator {.service,serviceId|the service} {routerId,node.routerId|the ID that ziti fabric list routers shows} {backend|the address as tcp:HOST:PORT}
       - check: Check that the replacement is listed, and note the ID of the incorrect terminator.
         command: ziti edge list service terminators {.service,serviceId|the service}
+        expect: both terminators.
       - repair: Once the replacement exists, delete the incorrect terminator.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
@@ -365,9 +389,9 @@ signatures:
       - cause: The controller's and the router's link tables are out of sync.
         check: run `ziti fabric validate router-links 'name="<router>"'`.
     steps:
-      - repair: If the errors are occasional, wait for the controller to reroute.
-      - check: If they persist, validate the router's links against the controller.
+      - check: Validate the router's links against the controller.
         command: ziti fabric validate router-links 'id="{routerId,node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors if the link had only just failed. The controller then reroutes automatically.
       - repair: If differences remain, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host

@@ -38,11 +38,16 @@ signatures:
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: token-expired
         risky: true
-      - repair: >-
-          Make any proxy or load balancer at the token's URL pass TLS through, so that the router receives the
-          controller's own certificate.
+      - check: Check which certificate the token's URL presents.
+        command: '@inspect-certificate {.host} {.port}'
+        expect: the controller's own. Another issuer means that a proxy terminates TLS.
+        run-on: the router's host
         for: signature-invalid
-      - repair: If there is no proxy, issue a new token, which the controller signs with its current key.
+      - case: a proxy or load balancer terminates TLS
+        repair: Make it pass TLS through, so that the router receives the controller's own certificate.
+        for: signature-invalid
+      - case: there is no proxy
+        repair: Issue a new token, which the controller signs with its current key.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: signature-invalid
@@ -51,23 +56,28 @@ signatures:
         for: token-malformed
       - check: Check that the controller URL in the token is reachable, and restore access if it is not.
         command: '@curl -k https://{.host}:{.port}/version'
+        expect: JSON with the controller's version.
         run-on: the router's host
         for: [not token-expired or signature-invalid or token-malformed, connect-fails]
       - check: Check the system clock.
         command: '@show-clock'
+        expect: the correct time. Otherwise, enable NTP.
         run-on: the router's host
         for: [not token-expired or signature-invalid or token-malformed or url-unreachable, clock-wrong]
-      - repair: Enroll the router.
-        command: '@enroll-router {.jwt|the absolute path of the token file}'
+      - repair: Enroll the router with a copy of the token file, and start it.
+        command: |-
+          @enroll-router {.jwt|the absolute path of the token file} &&
+          @restore-owner ziti-router &&
+          @start ziti-router
+        expect: '"registration complete".'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         for: any
-      - repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the router's host
-        for: any
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: router-enrolment-no-ca
     title: Router enrollment could not fetch the root CAs
@@ -88,22 +98,24 @@ signatures:
           run `openssl s_client -connect <host>:<port> </dev/null | openssl x509 -noout -dates -ext subjectAltName`.
         if: {state: tls-fails}
     steps:
-      - check: Check that the controller returns its CA bundle as a long base64 string.
+      - check: Check that the controller returns its CA bundle.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        expect: a long base64 string.
         run-on: the router's host
       - check: Check the dates and SANs of the controller's API certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: a future notAfter date, and the token's hostname among the SANs.
         run-on: the router's host
         for: tls-fails
       - repair: Fix the problem, then retry enrollment with the same token.
-        command: '@enroll-router {.jwt|the absolute path of the token file}'
+        command: |-
+          @enroll-router {.jwt|the absolute path of the token file} &&
+          @restore-owner ziti-router
+        expect: '"registration complete".'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the router's host
 
   - id: router-enrolment-failed
     symptom: true
@@ -142,42 +154,53 @@ signatures:
         if: {text: [permission denied]}
       - {id: detected-existing-key, if: {text: [detected existing key … wrong type]}}
       - {id: wrong-bit-size, if: {text: [wrong bit size, wrong curve type, failed to load it]}}
-      - {id: detected-existing-key-2, if: {text: [detected existing key]}}
       - {id: could-not-parse, if: {text: [could not parse engine string]}}
       - {id: http-status-500, if: {text: ['HTTP status [500', 'HTTP status [503']}}
     steps:
-      - check: >-
-          Check whether the router is already enrolled (`isVerified` is true). If so and it works, no action is
-          needed.
-        command: ziti edge list edge-routers 'name="{.router}"' -j
-      - repair: Enroll again with `-a EC` or `-a RSA` to match the existing key.
-        command: sudo env -C /var/lib/ziti-router ziti router enroll config.yml --jwt {.jwt|the absolute path of the token file} -a EC
+      - repair: Enroll again with the existing key's type. For an RSA key, change EC to RSA.
+        command: |-
+          sudo env -C /var/lib/ziti-router ziti router enroll config.yml \
+            --jwt {.jwt|the absolute path of the token file} -a EC &&
+          @restore-owner ziti-router
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         for: detected-existing-key
-      - repair: Move the key file aside, then enroll again to generate a new key.
+      - repair: Move the key file aside, so that enrollment generates a new key.
         command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
         run-on: the router's host
         warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
         for: [wrong-bit-size, not permission-denied]
-      - repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the router's host
-        for: [detected-existing-key-2, not permission-denied]
-      - repair: Give that user write access to the key's directory, and enroll again with the same token.
+      - repair: Give the enrolling user write access to the key's directory, and enroll again with the same token.
         run-on: the router's host
         for: permission-denied
       - repair: Correct the `--engine` value, and enroll again with the same token.
         run-on: the router's host
         for: could-not-parse
-      - investigate: Find this request's error in the controller's log, fix it, and enroll again with the same token.
+      - repair: Diagnose the controller's log, which has the reason, and follow that answer.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
         for: http-status-500
-      - repair: If the token was used or replaced and the router is not enrolled, issue a new one and enroll with it.
-        command: ziti edge re-enroll edge-router {.router} -o router.jwt
+      - repair: Enroll again with the same token.
+        command: |-
+          @enroll-router {.jwt|the absolute path of the token file} &&
+          @restore-owner ziti-router
+        expect: '"registration complete".'
+        run-on: the router's host
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+        for: [wrong-bit-size or http-status-500, not permission-denied]
+      - check: Check whether the router is already enrolled.
+        command: ziti edge list edge-routers 'name="{.router}"' -j
+        expect: '`isVerified` is false. If it is true and the router works, stop here.'
+        for: [token-used, not http-status-500 or wrong-bit-size]
+      - repair: Re-enroll the router.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
-        for: token-used
+        for: [token-used, not http-status-500 or wrong-bit-size]
         risky: true
 
   - id: router-enrolment-with-identity-token
@@ -199,21 +222,16 @@ signatures:
     steps:
       - check: Check whether the edge router already exists.
         command: ziti edge list edge-routers 'name="{.router}"'
-      - repair: If it exists and is not enrolled, get a token by re-enrolling it.
+        expect: one row if it exists.
+      - case: it exists and is not enrolled
+        repair: Get a token by re-enrolling it.
         command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         risky: true
-      - repair: If it does not exist, create it to get a router token. Add `-t` if it has a tunnel listener.
-        command: ziti edge create edge-router {.router} -o router.jwt
-      - repair: Enroll the router with that token.
-        command: '@enroll-router {.jwt|the absolute path of the token file}'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the router's host
+      - case: it does not exist
+        repair: Create it to get a router token. Add `-t` if it has a tunnel listener.
+        command: ziti edge create edge-router {.newname|the router name} -o router.jwt
+      - recipe: recipe-use-router-token
     see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
@@ -237,24 +255,15 @@ signatures:
         check: run `df -h` and `mount`.
         confirmed-by: [no space left on device, read-only file system]
     steps:
-      - check: Check disk space and permissions, and make the logged path writable.
-        command: 'df -h; @list-data ziti-router'
+      - repair: Free disk space or correct the permissions, so that the logged path is writable.
+        recipe: inner-error
         run-on: the router's host
-      - repair: Issue a new enrollment token, which is valid for 3 hours.
-        command: ziti edge re-enroll edge-router {.router} -o router.jwt
+      - repair: Re-enroll the router, because the token is spent.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         warning: re-enrolling invalidates all of this router's certificates.
         for: any
         risky: true
-      - repair: Enroll the router with the new token.
-        command: '@enroll-router {.jwt|the absolute path of the token file}'
-        run-on: the router's host
-        warning: >-
-          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
-          Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - repair: Restore ownership of the files to the service account and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
     see-also: This error is wrapped in `enrollment failure`.
 
   - id: router-enrolment-input-missing
@@ -273,14 +282,14 @@ signatures:
         check: the logged path is empty.
     steps:
       - repair: Enroll again, passing the correct path to `--jwt`.
-        command: '@enroll-router {.jwt|the absolute path of the token file}'
+        command: |-
+          @enroll-router {.jwt|the absolute path of the token file} &&
+          @restore-owner ziti-router
+        expect: '"registration complete".'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the router's host
 
   - id: router-enrolment-side-notes
     title: Non-fatal notice during router enrollment
@@ -323,24 +332,29 @@ signatures:
     steps:
       - check: Check that the controller's container is running, and start it if it is not.
         command: docker ps -a
+        expect: '"Up" in its STATUS column.'
         run-on: the container host
         for: https
       - check: Check the environment file's owner and whether it sets the controller's address.
-        command: >-
-          docker exec {.container|the controller container}
-          sh -c 'ls -l /persistent/ziti.env; grep ADVERTISED /persistent/ziti.env'
+        command: |-
+          docker exec {.container|the name of the controller container} \
+            sh -c 'id -u; ls -ln /persistent/ziti.env; grep ADVERTISED /persistent/ziti.env'
+        expect: the container's user ID, a file with that owner, and a value for each address.
         run-on: the container host
-      - repair: With Compose, set any missing address in `.env`, in the Compose file's directory.
-        run-on: the container host
-      - repair: >-
-          If `ziti.env` is empty and bind-mounted from the host, give it to the container's user: 2171, or 1000 in older
-          images.
+      - case: '`ziti.env` is empty and bind-mounted from the host'
+        repair: 'Give the file to the container''s user: 2171, or 1000 in older images.'
         command: sudo chown {.uid|the user ID} ziti.env
         run-on: the container host, in the directory that holds the file
-      - repair: >-
-          Recreate the controller's container and then the router's, keeping their volumes. The controller writes
-          `ziti.env` only until it is initialized; after that, correct the file by hand first.
+      - case: an address is missing
+        repair: Set it in `.env`, beside the Compose file.
         run-on: the container host
+      - repair: >-
+          Recreate the controller's container and then the router's, keeping their volumes. Only an uninitialized
+          controller fills in `ziti.env`; otherwise, correct the file manually first.
+        run-on: the container host
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
 diagnoses:
   - id: router-enrolment-unfinished
@@ -359,15 +373,15 @@ diagnoses:
       and the time when the token was used.
     cause: Issuing a new enrollment token invalidated the old certificate, and the token has not been used yet.
     remedy:
-      - check: >-
-          Check whether the token is still valid (`enrollmentExpiresAt`) and whether another administrator is already
-          enrolling the router.
+      - check: Check whether the router's token is still valid.
         command: ziti edge list edge-routers 'limit none' -j
-      - repair: 'If not, re-enroll the router:'
-        warning: a new token replaces the one that was issued.
-        risky: true
-      - recipe: recipe-enrol-router
+        expect: >-
+          a past `enrollmentExpiresAt`. Otherwise, ask whether another administrator is enrolling the router, because
+          a new token replaces theirs.
+      - repair: Re-enroll the router.
+        recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
+        warning: a new token replaces the one that was issued.
         risky: true
     confirm:
       - command: ziti edge list edge-routers 'limit none' -j

@@ -20,9 +20,10 @@ signatures:
       - cause: Payloads are being lost on the links between the routers.
         check: look for forwarding errors in the routers' logs.
     steps:
-      - repair: Ignore occasional occurrences.
-      - investigate: If this happens often, check the controller's log for route timeouts.
+      - investigate: >-
+          If this happens often, check the controller's log for route timeouts. Ignore occasional occurrences.
         command: "@log-recent ziti-controller 1h | grep 'timeout creating routes'"
+        expect: lines that name the router that is slow to respond.
         run-on: the controller's host
     see-also: >-
       The `xgress` field, `{c/CIRCUIT|@/ADDRESS}<Terminator>`, contains the circuit ID to search for in other logs.
@@ -85,11 +86,17 @@ signatures:
       - cause: In an HA cluster, the controller that issued the client's legacy API session is offline.
         check: compare `ctrlId` in nearby messages.
     steps:
-      - check: Check the Online column for this router.
+      - check: Check whether the controller sees this router.
         command: ziti edge list edge-routers 'limit none'
-      - repair: >-
-          If the command fails or the router is offline, start the controller or restore the path to its control port.
-      - repair: If the router is online but new clients still fail, restart it.
+        expect: true in its ONLINE column.
+      - case: the command cannot connect
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+      - case: the router keeps logging `unable to connect controller`
+        repair: Restore the path to the control port that the message names.
+      - case: otherwise
+        repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -135,21 +142,27 @@ signatures:
         check: the same identity and service work through other routers.
         if: {text: [identity not found by id, service not found by id]}
     steps:
-      - check: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
-        command: ziti edge policy-advisor identities {identityId} {.service} -q
-      - repair: >-
-          If the identity should have access but does not, create a service policy. For a host, change Dial to Bind.
-        command: ziti edge create service-policy {.policy} Dial --service-roles @{.service} --identity-roles @{identityId}
-        warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
-        for: not posture-check-failed or not-found
-        risky: true
       - check: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks 'true limit none'
         for: posture-check-failed
-      - check: If the policies are correct, validate the router data model.
+      - check: Check the identity's access to the service.
+        command: ziti edge policy-advisor identities {identityId} {.service} -q
+        expect: '"Dial: Y" for a client, or "Bind: Y" for a host.'
+      - case: the identity should have access but does not
+        repair: Create a service policy. For a host, change Dial to Bind.
+        command: |-
+          ziti edge create service-policy {.policy} Dial \
+            --service-roles @{.service} --identity-roles @{identityId}
+        warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
+        for: not posture-check-failed or not-found
+        risky: true
+      - case: the policies are correct
+        check: Validate the router data model.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors for this router.
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - repair: If it differs from the controller's, resync the router data model.
+      - case: the policies are correct
+        repair: Resync the router data model if it differs from the controller's.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         versions: '>=1.3'
     see-also: >-
@@ -184,16 +197,20 @@ signatures:
       - cause: The router is missing the token's signing key.
         confirmed-by: [public key not found]
     steps:
-      - repair: Restart the client.
+      - case: every client of one router fails
+        check: Check its data model for stale signing keys.
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors for this router.
+        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
+      - case: every client of one router fails
+        repair: Resync the router data model if it differs from the controller's.
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
+        versions: '>=1.3'
+      - case: otherwise
+        repair: Restart the client.
         run-on: the client's host
       - prevent: If the error recurs, upgrade the client.
         run-on: the client's host
-      - check: If every client of one router fails, check its data model for stale signing keys.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
-      - repair: If it differs from the controller's, resync the router data model.
-        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
-        versions: '>=1.3'
     see-also: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
 
   - id: connect-v2-refused-by-router
@@ -252,11 +269,16 @@ signatures:
       - cause: In an HA cluster, the client authenticated with a controller that this router is not connected to.
         check: run `ziti fabric inspect connected-routers`.
     steps:
-      - repair: If one client is still rejected after a minute, restart it so that it re-authenticates.
-        run-on: the client's host
-      - check: If all clients are rejected, check the Online column for this router.
+      - check: Check whether the router is connected to a controller.
         command: ziti edge list edge-routers 'limit none'
-      - repair: If the router is online and still rejects all clients, restart it.
+        expect: true in its ONLINE column.
+      - case: the router is offline
+        repair: Start the controller, or restore the router's path to its control port.
+      - case: one client is still rejected after a minute
+        repair: Restart it so that it re-authenticates.
+        run-on: the client's host
+      - case: all clients are rejected
+        repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -408,6 +430,7 @@ signatures:
         for: not service-with-id
       - check: Check that the service in the listener's `service:` option exists.
         command: ziti fabric list services 'name="{.service}" or id="{.service}"'
+        expect: one row.
       - repair: If the name is wrong, correct it and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host

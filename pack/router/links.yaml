@@ -93,48 +93,54 @@ signatures:
           restarting drops all connections through that router. If its client certificate has expired too, it cannot
           reconnect; re-enroll it instead.
         for: expired
-      - confirm: Confirm that the link comes up; the next dial can take five minutes.
-        command: ziti fabric list links 'true limit none'
-        for: expired
-      - check: >-
-          Check in the Listeners column that the address of {target|the peer router} is its own and leads to that
-          router.
+      - check: Find the advertised address of {target|the peer router}.
         command: ziti fabric list routers 'limit none'
+        expect: an address in the Listeners column that leads to that router, and that no other router has.
         for: eof
-      - repair: >-
-          If it does not, correct the DNS record, the port forwarding or `link.listeners.advertise`, which needs a
-          restart.
+      - case: the address leads elsewhere
+        repair: Correct the DNS record, the port forwarding or `link.listeners.advertise`, which needs a restart.
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
           and earlier, restart the routers that dial it too.
         for: eof
-      - check: If it does, read why the peer rejected the link.
+      - case: otherwise
+        check: Read why the peer rejected the link.
         command: "@log ziti-router | grep -E 'router id mismatch|unable to verify|connection handler error' | tail"
         run-on: the other router's host
         for: eof
-      - check: Check that the peer router is online, and find its advertised address in the Listeners column.
+      - check: Look up the peer router.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
+        expect: >-
+          true under ONLINE, and an address under Listeners that this router can reach. Start the peer if it is
+          offline.
         for: not eof or expired
       - check: Check that the advertised address is reachable.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
-        for: [connect-fails, not loopback, not malformed]
-      - repair: If it is unreachable, open or forward the link listener's port.
-        run-on: the other router's host
-        for: [connect-fails, not loopback, not malformed]
-        risky: true
-      - repair: If the address is wrong, correct `link.listeners.advertise` and restart the router.
+        for: [connect-fails, not loopback, not malformed or eof]
+      - case: the address is wrong
+        repair: Correct `link.listeners.advertise` and restart the router.
         command: '@restart ziti-router'
         run-on: the other router's host
         warning: >-
           restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs. In 1.6.6
           and earlier, restart the routers that dial it too.
         for: not eof or expired
-      - repair: >-
-          If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
+      - case: the routers should not link
+        repair: Assign them different `groups` under `link.dialers` and `link.listeners`.
         run-on: both routers' hosts
         warning: each router also loses its links to every other router that shares no group with it.
+        for: not eof or expired
+      - case: the port is unreachable
+        repair: Open or forward the link listener's port.
+        run-on: the other router's host
+        for: [not loopback, not malformed or no-network-interface or eof or expired, any]
+        risky: true
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     see-also: >-
       Retries back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
       `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER, and `iteration` counts the retries.
@@ -170,10 +176,12 @@ signatures:
     steps:
       - check: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
         for: no-link
       - check: >-
           If the link is still down, check whether the peer router is online, and restore it or the network path to it.
         command: ziti fabric list routers 'true limit none'
+        expect: true in its ONLINE column.
     see-also: '`link closed` follows, then `{quote:link-up}` on recovery.'
 
   - id: link-broken-off
@@ -201,6 +209,7 @@ signatures:
     steps:
       - check: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
         command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
         for: no-link
     see-also: '`link closed` follows.'
 
@@ -227,22 +236,26 @@ signatures:
       - cause: This router was enrolled under a new ID, and its peers still dial the old ID.
         check: '`ziti fabric list routers` shows the old router as offline.'
     steps:
-      - check: >-
-          Find the address of {dialedRouterId|the intended router} in the Listeners column, and check whether another
-          router has it too.
+      - check: Find the address of {dialedRouterId|the intended router} in the Listeners column.
         command: ziti fabric list routers 'limit none'
-      - repair: If an offline router with the same address has been decommissioned, delete it.
+        expect: an address that no other router has, and that leads to that router's host.
+      - case: an offline router with the same address has been decommissioned
+        repair: Delete it.
         command: ziti edge delete edge-router {.old-router-id|the ID of the old router}
         warning: >-
           this cannot be undone. A router that is still running will be locked out, and the services that it hosts
           will go down.
         risky: true
-      - repair: >-
-          If both routers are in use, correct the DNS record or the port forwarding of that address, or change
-          `link.listeners.advertise` and restart the router.
+      - case: the address is right but leads to the wrong host
+        repair: Correct its DNS record or port forwarding.
+      - case: otherwise
+        repair: Set `link.listeners.advertise` to the router's own address, and restart it.
         command: '@restart ziti-router'
         run-on: '{dialedRouterId|the intended router}'
         warning: restarting drops that router's connections, and 1.4 and later exit if the address is not in its SANs.
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     see-also: The dialing router logs `error dialing link` with `EOF`.
 
   - id: link-not-accepted
@@ -285,16 +298,21 @@ signatures:
         for: no-controller
       - check: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
         for: no-link
       - check: If the link is still down, check whether a controller rejected the peer's certificate.
         command: "@log ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail"
+        expect: a line with the peer's ID if it was rejected.
         run-on: the controller's host
         for: not no-controller
-      - repair: >-
-          If a controller rejected it, re-enroll or stop the peer. Otherwise, check this router's connection to a
-          controller.
+      - case: a controller rejected it
+        repair: Re-enroll the peer, or stop it if it does not belong to this network.
+        command: zlog rules show recipe-enrol-router
         warning: re-enrolling invalidates the peer's certificate, and stopping it drops all of its connections.
         risky: true
+        for: not no-controller
+      - case: otherwise
+        repair: Check this router's connection to a controller, and restore it.
         for: not no-controller
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 

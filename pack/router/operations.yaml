@@ -25,16 +25,23 @@ signatures:
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the router's host
         for: not no-address
-      - repair: Free the port, or correct `edge.apiProxy.listener`.
-        run-on: the router's host
-        warning: do not stop another process until you know what depends on it.
-      - repair: If the proxy is not needed, remove `edge.apiProxy`.
+      - case: the proxy is not needed
+        repair: Remove `edge.apiProxy`.
         run-on: the router's host
         warning: clients that can reach the controller's API only through this router will lose access.
+      - case: otherwise
+        repair: Free the port, or correct `edge.apiProxy.listener`.
+        run-on: the router's host
+        warning: do not stop another process until you know what depends on it.
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
+        run-on: the router's host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
         run-on: the router's host
 
   - id: router-inner-start-failed
@@ -83,6 +90,10 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the router's host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     samples:
       match:
         - '{"binding":"tunnel","error":"invalid value ''5'' for lanIf, must be a string value","file":"github.com/openziti/ziti/router/xgress_edge_tunnel/factory_wrapper.go:134","level":"fatal","msg":"error creating listener","time":"2026-11-22T20:02:53.424Z"}'
@@ -102,8 +113,11 @@ signatures:
       - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
         check: run `grep -n -A4 '^proxy' <configuration>`.
     steps:
-      - repair: 'Nest `type: http` and `address: <host>:<port>` under `proxy:`.'
-        command: sudo grep -n -A4 '^proxy' {.configuration|the configuration file}
+      - repair: Correct the `proxy` section of the router's configuration.
+        write: |
+          proxy:
+            type: http
+            address: <host>:<port>
         run-on: the router's host
       - repair: Restart the router.
         command: '@restart ziti-router'
@@ -161,12 +175,14 @@ signatures:
     steps:
       - check: Compare the router's Version column with the controller's version.
         command: ziti fabric list routers 'true limit none'
+        expect: the same minor version.
         for: not not-sent
       - repair: If the versions differ, upgrade the older one.
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: not not-sent
-      - check: Check whether the router has reconnected; if so, no action is needed.
+      - check: Check whether the router has reconnected.
         command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list, which usually ends the fault.
         for: not unreadable-hello
       - repair: If clients are still not offered this router, restart it.
         command: '@restart ziti-router'
@@ -516,17 +532,25 @@ signatures:
         command: '@show-port 6081; ip -d link show type geneve'
         run-on: the router's host
         for: not operation-not-permitted
-      - repair: If the port is in use, free it.
+      - case: you do not use a gateway load balancer
+        repair: 'Remove the `binding: geneve` listener.'
+        run-on: the router's host
+      - case: the port is in use
+        repair: Free it.
         run-on: the router's host
         warning: do not stop another process until you know what depends on it.
         for: not operation-not-permitted
-      - repair: Add `AmbientCapabilities=CAP_NET_RAW` under `[Service]`, keeping the existing capabilities.
+      - case: the router is missing CAP_NET_RAW
+        repair: >-
+          Grant CAP_NET_RAW, keeping the existing capabilities. Without a gateway load balancer, remove the `binding:
+          geneve` listener instead.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_RAW
         run-on: the router's host
         for: operation-not-permitted
         risky: true
-      - repair: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
-        run-on: the router's host
       - repair: Restart the router.
         command: '@restart ziti-router'
         run-on: the router's host

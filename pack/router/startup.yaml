@@ -39,34 +39,35 @@ signatures:
         for: identity-section-not
       - check: Check that the identity files exist and who owns them.
         command: '@list-data ziti-router'
+        expect: >-
+          every file that the `identity` section names, not empty and owned by the service account. Relative paths
+          start in this directory.
         run-on: the affected host
-      - repair: If root or another user owns the identity files, restore ownership to the service account.
+      - case: root or another user owns the identity files
+        repair: Restore ownership to the service account.
         command: '@restore-owner ziti-router'
         run-on: the affected host
         for: not no-such-file
-      - repair: If the router has never been enrolled, enroll it.
-        command: '@enroll-router {.jwt|the absolute path of the token file}'
+      - case: the router has never been enrolled
+        repair: Enroll it.
+        command: |-
+          @enroll-router {.jwt|the absolute path of the token file} &&
+          @restore-owner ziti-router
+        expect: '"registration complete".'
         run-on: the affected host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         for: not permission-denied
-      - repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
-        run-on: the affected host
-        for: not permission-denied
-      - repair: >-
-          If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
-          `ca`.
+      - case: files are corrupt or missing, and you have a backup
+        repair: Restore the most recent complete set of `cert`, `server_cert`, `key` and `ca`.
         run-on: the affected host
         warning: >-
           back up the existing files first. The controller rejects a set that predates the last certificate renewal.
         for: not permission-denied
-      - check: If there is no backup, check that the router still exists in the controller.
-        command: ziti edge list edge-routers 'name="{.router}"'
-        for: not permission-denied
-      - repair: If it exists and its files cannot be restored, issue a new token and use it with `ziti router enroll`.
-        command: ziti edge re-enroll edge-router {.router} -o router.jwt
+      - case: you have no backup
+        repair: Re-enroll the router.
+        command: zlog rules show recipe-enrol-router
         warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
@@ -76,6 +77,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
       detected here: the router starts, and the controller rejects it.
@@ -116,17 +121,22 @@ signatures:
         check: the message ends with the invalid value.
         if: {not-text: [not found, was found but, invalid SAN URI]}
     steps:
+      - check: Print a sample configuration for this version to compare with yours.
+        command: ziti create config router edge --routerName example
+        expect: a `csr` section under `edge`.
+        run-on: the affected host
       - repair: >-
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
         command: 'sudo grep -n -A14 csr: {.configuration|the configuration file}'
         run-on: the affected host
-      - check: Print a sample configuration for this version to compare with yours.
-        command: ziti create config router edge --routerName example
-        run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A `csr` section without `sans` instead causes a nil
       pointer panic in `parseCsr`.
@@ -167,16 +177,27 @@ signatures:
       - cause: The router is not meant to serve clients, but still has an `edge` section.
         check: run `grep -n '^edge'` on the config file.
     steps:
-      - repair: 'Add or correct the `binding: edge` entry under `listeners`.'
-        command: sudo grep -n -A6 '^listeners' {.configuration|the configuration file}
+      - case: the router should serve clients
+        repair: 'Add or correct the `binding: edge` entry under `listeners`.'
+        write: |
+          listeners:
+            - binding: edge
+              address: tls:0.0.0.0:<port>
+              options:
+                advertise: <host>:<port>
         run-on: the affected host
-      - repair: >-
-          If the router should not serve clients, move `edge.csr` to the top level, and remove `edge` and its listener.
-          Before 1.5.4, the built-in tunneler requires `edge`.
+      - case: otherwise
+        repair: >-
+          Move `edge.csr` to the top level, and remove `edge` and its listener. Before 1.5.4, the built-in tunneler
+          requires `edge`.
         run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: >-
       This error is wrapped in `error loading ziti router config`. An `advertise` value with no port instead causes an
       `index out of range` panic in `parseEdgeListenerOptions`.
@@ -207,6 +228,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     samples:
       match:
         - '{"error":"expected map as transport configuration","file":"github.com/openziti/ziti/ziti/run/run_router.go:72","level":"error","msg":"error loading ziti router config","time":"2026-11-22T20:02:53.424Z"}'
@@ -255,6 +280,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: This error is wrapped in `error loading ziti router config`.
 
   - id: router-link-config-invalid
@@ -310,6 +339,10 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: >-
       Errors that start with `[link/` are wrapped in `error loading ziti router config`. The others are fatal messages
       or, in 2.1 and later, are wrapped in `error starting`.
@@ -349,6 +382,10 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
 
   - id: router-enroll-config-not-loaded
     title: Router enrollment cannot load the configuration
@@ -407,19 +444,26 @@ signatures:
         for: apply-local-link
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the affected host
         for: not permission-denied or cannot-assign-requested or apply-local-link
-      - repair: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
+      - case: the port is in use
+        repair: Free it or change the port in both `bind` and `advertise` under `link.listeners`.
         run-on: the affected host
         warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
         for: not permission-denied or cannot-assign-requested or apply-local-link
-      - repair: If the address does not exist on this host, change it to `0.0.0.0` in `bind` to listen on all interfaces.
+      - case: the address does not exist on this host
+        repair: Change it to `0.0.0.0` in `bind` to listen on all interfaces.
         run-on: the affected host
         for: not permission-denied or address-already-in or apply-local-link
-      - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+      - case: the port is below 1024
+        repair: Allow the router to bind ports below 1024.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: the affected host
         for: permission-denied
         risky: true
@@ -427,6 +471,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
 
   - id: router-client-port-not-opened
@@ -463,6 +511,7 @@ signatures:
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the affected host
         for: address-already-in
       - repair: Free the port, or change it in both `address` and `advertise` under `listeners`.
@@ -471,8 +520,11 @@ signatures:
           do not stop another process until you know what depends on it. Open any new port in the firewall, or clients
           cannot connect.
         for: address-already-in
-      - repair: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+      - repair: Allow the router to bind ports below 1024.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: the affected host
         for: permission-denied
         risky: true
@@ -484,6 +536,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
     see-also: >-
       In the message, `edge` is the listener for clients, and `tunnel` the built-in tunneler. On success,
       the router logs `created xgress listener`.
@@ -519,6 +575,7 @@ signatures:
     steps:
       - check: Find the process that is using the port.
         command: '@show-port {listen-port|the port}'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the affected host
         for: address-already-in
       - repair: >-
@@ -533,6 +590,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
+      - confirm: Confirm that the router stays up.
+        command: '@status ziti-router'
+        expect: it is still running a minute after its start.
+        run-on: the router's host
 
   - id: router-address-not-in-certificate
     aliases: [router-side-start-failed]
@@ -562,23 +623,26 @@ signatures:
       - cause: The router was upgraded from a version before 1.4, which did not validate the address.
         check: the configuration has not changed.
     steps:
-      - repair: >-
-          If the address is a mistake, set `advertise` to one that the certificate lists, start the router and stop
-          here.
+      - case: the address is a mistake
+        repair: Set `advertise` to one that the certificate lists, and start the router.
+        command: '@start ziti-router'
         run-on: the affected host
         warning: that name must still resolve to this router, or the router will be unreachable.
-      - repair: >-
-          If {advertised|the address} is correct, add it to `csr.sans` in the router's config: a name under `dns`, an IP
-          address under `ip`.
+      - case: otherwise
+        repair: >-
+          Add {advertised|the address} to `csr.sans` in the router's config: a name under `dns`, an IP address under
+          `ip`.
         run-on: the affected host
-      - repair: 'Re-enroll the router to get a certificate that lists it:'
+      - case: otherwise
+        repair: Re-enroll the router to get a certificate that lists it.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
         warning: this invalidates the router's current certificate.
         risky: true
         for: any
-      - recipe: recipe-enrol-router
-        with: {router: '{node.routerId}'}
-        risky: true
-        for: any
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     see-also: >-
       In 1.5 and later, you can avoid re-enrolling: add the address to `csr.sans`, start the router with an old
       `advertise` value and `--extend`, wait for `{quote:router-renewed}`, then set the new value and restart it.

@@ -33,6 +33,7 @@ signatures:
         for: stopped
       - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: connect-fails
     see-also: >-
@@ -63,21 +64,31 @@ signatures:
     steps:
       - check: Check whether one of the router's policies for the service is missing.
         command: ziti edge policy-advisor identities {routerId,node.routerId} {service} -q
+        expect: 'OKAY and "Bind: Y". An error says which policy is missing.'
         for: no-service-policy or no-router-policy
-      - repair: If the service is not allowed on this router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{routerId,node.routerId}
+      - case: the service is not allowed on this router
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {.policy} \
+            --service-roles @{service} --edge-router-roles @{routerId,node.routerId}
         for: not invalid-service
         risky: true
-      - repair: If the router's identity is not allowed on this router, create an edge router policy.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles @{routerId,node.routerId} --edge-router-roles @{routerId,node.routerId}
+      - case: the router's identity is not allowed on this router
+        repair: Create an edge router policy.
+        command: |-
+          ziti edge create edge-router-policy {.policy} \
+            --identity-roles @{routerId,node.routerId} --edge-router-roles @{routerId,node.routerId}
         for: not invalid-service
         risky: true
       - repair: If the router should host the service, recreate its Bind policy.
-        command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{routerId,node.routerId}
+        command: |-
+          ziti edge create service-policy {.policy} Bind \
+            --service-roles @{service} --identity-roles @{routerId,node.routerId}
         for: invalid-service
         risky: true
-      - repair: Wait up to 3 minutes for the router to retry.
-        for: just-began
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list service terminators {.service,serviceId|the service}
+        expect: a terminator for this host within 3 minutes.
     see-also: >-
       The controller logs `responded with error` with the `routerId` and `terminatorId`. Before 2.1.0, the router
       logged nothing (openziti/ziti#4193).
@@ -103,19 +114,23 @@ signatures:
       - cause: A replacement router reuses the files of an old router that still exists in the controller.
         check: '`ziti edge list edge-routers` shows that the router in `conflictingRouter` is no longer in use.'
     steps:
-      - check: Find the terminator's owner in the Router column.
+      - check: Find the terminator's owner.
         command: ziti fabric list terminators 'id="{terminatorId}"'
-      - repair: If the owner has been decommissioned, delete the terminator.
+        expect: the owner's name in the Router column.
+      - case: the owner has been decommissioned
+        repair: Delete the terminator.
         command: ziti fabric delete terminator {terminatorId}
         warning: if the owner is still running, clients will lose the service.
         risky: true
-      - repair: If the owner is a different router and is still running, stop the rejected router, which is a clone.
+      - case: the owner is a different router and is still running
+        repair: Stop the rejected router, which is a clone.
         command: '@stop ziti-router'
         run-on: the rejected router's host
         warning: stopping the router drops all of its connections.
-      - repair: >-
-          If you stopped a clone, move its cached data model aside and start it. The file is `edge.db` in the
-          configuration or, by default, the configuration path plus `.proto.gzip`.
+      - case: the owner is a different router and is still running
+        repair: >-
+          Move its cached data model aside and start it. The file is `edge.db` in the configuration or, by default,
+          the configuration path plus `.proto.gzip`.
         command: 'sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && @start ziti-router'
         run-on: the rejected router's host
         warning: >-
@@ -191,14 +206,17 @@ signatures:
     steps:
       - check: Check the controller's load, and whether many hosting applications are restarting.
         command: uptime
+        expect: a load below the number of CPU cores.
         run-on: the controller's host
         for: rate-limited
       - check: Check that the controller is running.
         command: '@status ziti-controller'
+        expect: it is running.
         run-on: the controller's host
         for: [not rate-limited, stopped]
       - check: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
+        expect: one leader.
         run-on: any controller's host
       - repair: Start the controller or restore quorum.
         for: not rate-limited
@@ -222,11 +240,15 @@ signatures:
       - cause: The hosting application is hung.
         check: read its log.
     steps:
-      - repair: >-
-          If the router runs 2.0.0, upgrade it. Or rebuild the hosting application with Go SDK 1.5.4 or later.
+      - case: the router runs 2.0.0
+        repair: Upgrade it to 2.0.1 or later, or rebuild the hosting application with Go SDK 1.5.4 or later.
         warning: upgrading restarts the process and drops its connections.
-      - repair: Otherwise, restart the hosting application so that it binds again.
+      - case: otherwise
+        repair: Restart the hosting application so that it binds again.
         warning: restarting drops the application's connections.
+      - confirm: Confirm that the service keeps its terminator for 15 minutes.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service on this router.
     see-also: >-
       At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
       inspect timed out`. Dials then fail with `service … has no terminators`. Fixed in 2.0.1 and 2.1.0
@@ -252,14 +274,19 @@ signatures:
         confirmed-by: [on posture update, posture check]
         after: [write-posture-check, dial-check-changed]
     steps:
-      - check: Check that Bind is Y for the hosting identity.
+      - check: Check the hosting identity's access.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
+        expect: 'OKAY and "Bind: Y".'
         for: no-service-policy
-      - repair: If Bind is N and access was removed by mistake, recreate the Bind policy.
-        command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
+      - case: Bind is N and access was removed by mistake
+        repair: Recreate the Bind policy.
+        command: |-
+          ziti edge create service-policy {.policy} Bind \
+            --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
         risky: true
-      - check: If `error` names a posture check, look it up and bring the hosting device into compliance.
+      - case: '`error` names a posture check'
+        check: Look it up and bring the hosting device into compliance.
         command: ziti edge list posture-checks 'true limit none'
     see-also: The hosting application's listener closes with `bind access lost`.
 

@@ -43,12 +43,21 @@ signatures:
     steps:
       - check: Look up `connectTimeoutSeconds` for the service.
         command: ziti edge list service configs {service} -j
+        expect: 0 if the config is at fault. Otherwise, the hosting side is slow, so diagnose its log instead.
         for: context-deadline-exceeded
       - repair: >-
-          If it is 0 and a router intercepts the service, remove it, because 0 fails every dial there. `ziti tunnel`
-          treats 0 as 15 seconds.
+          If it is 0 and a router intercepts the service, remove it from the intercept.v1 config, because 0 fails
+          every dial there. `ziti tunnel` treats 0 as 15 seconds.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: the change reaches every service that uses this config.
         for: context-deadline-exceeded
       - repair: Start the tunneler or application that hosts the service, and check that it has a Bind policy.
+        command: ziti edge policy-advisor services '{service}' -q
+        expect: 'OKAY and "Bind: Y" for the hosting identity.'
         for: no-terminators
       - repair: >-
           Find the backend error in the hosting application's log, and start the server or correct the host config.
@@ -64,8 +73,10 @@ signatures:
         for: no-controller-available
       - check: Check that the service has terminators, and that their hosts respond.
         command: ziti edge list terminators 'service.name="{service}"'
+        expect: at least one row. Otherwise, start the hosting tunneler or application.
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+        expect: 'OKAY and "Dial: Y". An error says which policy is missing.'
         for: no-service-policy or no-router-policy or router-offline
     see-also: >-
       `[c/…]` in the error is the `circuitId` used in controller and router logs. A router's built-in tunneler logs
@@ -168,6 +179,7 @@ signatures:
     steps:
       - check: Query the upstream server directly.
         command: dig @{.host} -p {.port} example.com
+        expect: an answer. A timeout means that the server is down, or that queries are looping.
         run-on: the tunneler's host
       - repair: >-
           Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
@@ -195,8 +207,8 @@ signatures:
     steps:
       - check: Find the configs that share the wildcard domain.
         command: ziti edge list config-type configs intercept.v1 'limit none' -j
-      - check: List the services that use each config.
-        command: ziti edge list config services {.config|the config name}
+        expect: >-
+          two configs with that domain in `addresses`. `ziti edge list config services <config>` lists their services.
       - repair: Export the config that you will change.
         command: ziti edge show config {.config|the config name} > config.json
       - repair: >-
@@ -241,6 +253,7 @@ signatures:
     steps:
       - check: If the service is not re-added, check the identity's access to it.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: OKAY, with Y for Dial or Bind. Otherwise, a policy or role attribute has changed.
       - confirm: If the identity should have access, confirm that the service works through this tunneler again.
 
   - id: service-settings-not-readable
@@ -339,15 +352,19 @@ signatures:
     steps:
       - check: Check for a second tunneler.
         command: ps -C ziti -o pid,args
+        expect: a `ziti tunnel` or `ziti router` process if there is one.
         run-on: the tunneler's host
-      - repair: If one is running, restart it to restore its rules.
+      - case: one is running
+        repair: Restart it to restore its rules.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-      - check: If none is running and you need the intercepted addresses back, list the leftover rules and addresses.
+      - case: none is running and you need the intercepted addresses back
+        check: List the leftover rules and addresses.
         command: sudo iptables -t mangle -S NF-INTERCEPT; ip addr show lo
         run-on: the tunneler's host
-      - repair: Start and stop the tunneler once more, which usually removes them.
+      - case: none is running and you need the intercepted addresses back
+        repair: Start and stop the tunneler once more, which usually removes them.
         command: '@start ziti-router && sleep 20 && @stop ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: >-
@@ -377,12 +394,16 @@ signatures:
     steps:
       - check: Inspect `sourceIp` and `dialOptions.identity` in the service's `intercept.v1` config.
         command: ziti edge list service configs {serviceId} -j
-      - repair: Export the invalid config to a file.
+        expect: a closing bracket for each opening one.
+      - case: a template is malformed
+        repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
-      - repair: Correct the template and apply the file; tunnelers pick up the change automatically.
+      - case: a template is malformed
+        repair: Correct the template and apply the file; tunnelers pick up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
-      - repair: If the template is correct and the controller was unreachable, restart the tunneler.
+      - case: otherwise
+        repair: Restart the tunneler once the controller is reachable.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.

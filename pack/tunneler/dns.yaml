@@ -43,33 +43,46 @@ signatures:
         cause: A resolver or upstream DNS setting is invalid.
         if: {text: [invalid resolver configuration, failed to parse resolver configuration, invalid dns upstream mode, unsupported upstream DNS scheme]}
     steps:
-      - check: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
+      - check: Check the tunneler's `mode`.
         command: '@read-config ziti-router | grep -A 4 "binding: *tunnel"'
+        expect: '`tproxy`, which is also the default. With `host` or `proxy`, no action is needed.'
         run-on: the tunneler's host (paths are for a packaged router)
       - repair: Correct the setting that the error names. `resolver` takes `udp://<address>:<port>` or `file://<path>`.
         run-on: the tunneler's host
         for: invalid-resolver-configuration
       - check: Find the process that is using port 53.
         command: '@show-port 53'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the tunneler's host
         for: address-already-in
-      - repair: Move that process to a different address or port.
+      - case: the process on port 53 can move
+        repair: Move that process to a different address or port.
         run-on: the tunneler's host
         warning: if it is the host's DNS server, do not simply stop it; name resolution fails while it is down.
         for: address-already-in
-      - repair: >-
-          If the default address cannot be used, set `resolver: udp://<address>:53` to another local address, and list
-          it ahead of the host's other DNS servers.
+      - case: that process must keep its address
+        repair: >-
+          Set `resolver: udp://<address>:53` to another local address, and list it ahead of the host's other DNS
+          servers.
         run-on: the tunneler's host
         warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
-        for: not invalid-resolver-configuration
-      - repair: >-
-          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`, leaving the other lines
-          unchanged.
+        for: address-already-in
+      - case: the router lacks permission to bind port 53
+        repair: Grant the router these capabilities, leaving the other lines unchanged.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
         run-on: the tunneler's host (paths are for a packaged router)
         for: permission-denied
         risky: true
+      - case: the resolver's address cannot be used
+        repair: >-
+          Set `resolver: udp://<address>:53` to another local address, and list it ahead of the host's other DNS
+          servers.
+        run-on: the tunneler's host
+        warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
+        for: not invalid-resolver-configuration or address-already-in
       - repair: Restart the router, which does not retry automatically.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
@@ -140,39 +153,45 @@ signatures:
         check: run `resolvectl status` and `cat /etc/resolv.conf`.
       - cause: A DNS server from DHCP or the cloud image takes precedence or is queried in parallel.
         check: run `resolvectl dns`.
-      - cause: The container sends its queries to the container engine's DNS server.
+      - id: container-dns
+        cause: The container sends its queries to the container engine's DNS server.
         check: run `cat /etc/resolv.conf`.
         confirmed-by: [127.0.0.11:53]
-      - {id: container-dns, if: {text: ['127.0.0.11:53']}}
+      - {id: systemd-resolved, confirmed-by: ['127.0.0.53:53']}
       - {id: linux-resolver, if: {text: ['127.0.0.11:53', '127.0.0.53:53']}}
     steps:
-      - repair: >-
+      - case: the tunneler runs on Windows or macOS, or in `host` or `proxy` mode
+        repair: Ignore this error and stop here. Only `tproxy` mode on Linux needs the resolver.
+        for: not linux-resolver
+      - case: the tunneler runs in a container
+        repair: >-
           Recreate the container with `--dns 127.0.0.1 --dns <server>` (`dns` in Compose), where `<server>` is your
           usual DNS server.
         warning: without `<server>`, the controller's name may not resolve. Files that are not in a volume are lost.
         for: container-dns
-      - repair: >-
-          Ignore this on Windows and macOS, and in `host` or `proxy` mode. Only `tproxy` mode on Linux needs the
-          resolver.
-        for: not linux-resolver
-      - repair: >-
-          Make the tunneler's address, 127.0.0.1 by default, the first DNS server: `DNS=` in
-          /etc/systemd/resolved.conf, or else the first `nameserver` in /etc/resolv.conf.
+      - case: the host uses systemd-resolved
+        repair: Make the tunneler's address, 127.0.0.1 by default, the first DNS server in /etc/systemd/resolved.conf.
+        write: |
+          [Resolve]
+          DNS=127.0.0.1 <usual-server>
         warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
-      - repair: If you use systemd-resolved, restart it.
+        for: systemd-resolved
+      - case: the host uses systemd-resolved
+        repair: Restart systemd-resolved.
         command: sudo systemctl restart systemd-resolved
         run-on: the tunneler's host
         warning: DNS is briefly unavailable on the whole host.
-      - confirm: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
+        for: systemd-resolved
+      - case: otherwise
+        repair: Make the tunneler's address, 127.0.0.1 by default, the first DNS server in /etc/resolv.conf.
+        write: |
+          nameserver 127.0.0.1
+          nameserver <usual-server>
+        warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
+      - confirm: Confirm that the test name resolves.
         command: '@resolve ziti-tunnel.resolver.test'
+        expect: 19.65.28.94, without another restart of the tunneler.
         run-on: the tunneler's host
-      - repair: >-
-          To forward other names through the tunneler, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a URL
-          such as `udp://<host>:53`, and restart it.
-        command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
-        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        versions: '>=1.7'
     see-also: >-
       In 0.32 and earlier, routers wrap this error in `failed to start DNS resolver`, even though the resolver did
       start. The message's dhclient.conf advice applies only to hosts that use dhclient.

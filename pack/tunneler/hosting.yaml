@@ -19,18 +19,17 @@ signatures:
         check: run `ziti edge list service configs <service>`.
       - cause: An SDK application hosts the service, so no config is needed.
     steps:
-      - check: If this tunneler should host the service, list the service's configs.
+      - check: List the service's configs.
         command: ziti edge list service configs {serviceId}
-      - repair: Create a `host.v1` config from a file that gives the backend's protocol, address and port.
-        command: ziti edge create config {.config-name|a name for the config} host.v1 -f {.file|the JSON file}
-      - repair: Attach the config to the service; the tunneler picks it up automatically.
-        command: ziti edge update service {serviceId} --configs {.old-config|the current configs of the service},{.config-name|the name of the new config}
-        warning: this replaces the service's config list. Include every existing config, or clients will lose access.
-      - check: >-
-          If this identity should not host the service, find the policy that grants it Bind permission, and change that
-          policy or the identity's role attributes.
+        expect: none of type host.v1 or host.v2. Note the names of the others.
+      - case: this identity should not host the service
+        check: Find the policy that grants it Bind permission, and change that policy or the identity's role attributes.
         command: ziti edge list identity service-policies {.identity}
         warning: changing the policy also affects every other identity and service that it covers.
+      - case: otherwise
+        repair: Add a host config.
+        recipe: recipe-add-host-config
+        with: {service: '{serviceId}'}
     see-also: ziti-edge-tunnel logs this only at DEBUG level.
 
   - id: tunnel-host-source-address-failed
@@ -59,9 +58,12 @@ signatures:
         if: {text: [not implemented on this operating system]}
     steps:
       - repair: >-
-          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
-          root` and `cap_add: [NET_ADMIN]`; run `ziti tunnel` as root.
+          Grant the router these capabilities. In a container, use `user: root` and `cap_add: [NET_ADMIN]` instead;
+          run `ziti tunnel` as root.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
         run-on: the tunneler's host (paths are for a packaged router)
         warning: the addresses then become local, so this host can no longer reach real machines that have them.
         for: operation-not-permitted
@@ -116,11 +118,15 @@ signatures:
     steps:
       - check: Inspect the service's host config.
         command: ziti edge list service configs {.service,serviceId} -j
+        expect: the config's name, and the value that the error rejects.
       - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
       - repair: Correct the file and apply it; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list service terminators {.service,serviceId|the service}
+        expect: a terminator for this host within 3 minutes.
     see-also: >-
       In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
 
@@ -165,15 +171,14 @@ signatures:
       - cause: The controller was unreachable or rejected authentication at startup.
         check: read the preceding five minutes of the log.
     steps:
-      - check: Check that the controller is reachable.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
-        run-on: the tunneler's host
-        for: connect-fails
-      - check: Check whether the service has a terminator now.
-        command: ziti edge list service terminators '{service}'
-      - repair: If it has none, restart `ziti tunnel` once the controller responds.
+      - repair: Restore the tunneler's connection to the controller.
+        recipe: inner-error
+      - repair: If the service still has no terminator, restart `ziti tunnel` once the controller responds.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list service terminators {.service,serviceId|the service}
+        expect: a terminator for this host within 3 minutes.
 
   - id: tunnel-host-offer-failed
     title: Tunneler failed to bind a service
@@ -192,16 +197,22 @@ signatures:
       - cause: The API session was lost, or authentication failed.
         check: look for authentication errors nearby.
     steps:
-      - check: 'Check that the identity has `Bind: Y` for the service.'
+      - check: Check the identity's access to the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+        expect: 'OKAY and "Bind: Y".'
         for: no-service-policy
       - repair: 'If it shows `Bind: N` for the identity that should host the service, create a Bind policy.'
-        command: ziti edge create service-policy {.policy|a name for the policy} Bind --identity-roles @{.identity} --service-roles @{service}
+        command: |-
+          ziti edge create service-policy {.policy|a name for the policy} Bind \
+            --identity-roles @{.identity} --service-roles @{service}
         warning: verify the identity first, because it will receive the service's traffic.
         risky: true
       - repair: Restart `ziti tunnel` to retry the bind.
         run-on: the tunneler's host
         warning: restarting drops all connections through the tunneler.
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list service terminators {.service,serviceId|the service}
+        expect: a terminator for this host within 3 minutes.
     see-also: Each failure is logged twice.
 
   - id: tunnel-host-health-checks-invalid
@@ -262,9 +273,10 @@ signatures:
     steps:
       - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the tunneler's host
         for: connect-fails
-      - repair: Start the backend server, or restore connectivity to it.
+      - repair: If that fails, start the backend server, or restore connectivity to it.
         for: [connect-fails, server-down]
       - repair: If the backend is healthy, correct the health check in the service's host config.
         command: ziti edge list service configs {.service,service-name} -j
@@ -363,6 +375,7 @@ signatures:
         risky: true
       - check: Test the connection to the backend server.
         command: '@test-port {.address} {.port}'
+        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the tunneler's host
         for: [not required-but-not or not-in-allowed, connect-fails]
       - repair: If the test fails, start the server, or fix the firewall or DNS.

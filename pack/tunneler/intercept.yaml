@@ -36,8 +36,7 @@ signatures:
         warning: without CAP_NET_ADMIN, a `tproxy` router fails to start, taking its links and clients down.
         for: can-not-intercept
       - repair: Fix the error at the end of the message.
-      - check: Inspect the service's configs.
-        command: ziti edge list service configs {serviceId} -j
+        recipe: inner-error
     see-also: A router's built-in tunneler logs the same message.
 
   - id: tunnel-intercept-rule-missing
@@ -63,14 +62,24 @@ signatures:
       - cause: The kernel has no TPROXY target, in which case no services are intercepted.
         check: run `sudo modprobe xt_TPROXY` on the host, not in a container.
     steps:
-      - check: Check that the NF-INTERCEPT chain exists and has a rule for the address.
+      - check: List the tunneler's intercept rules.
         command: sudo iptables -t mangle -S NF-INTERCEPT
+        expect: a TPROXY rule for each address. "No chain" means that something removed the chain.
         run-on: the tunneler's host
-      - repair: If it does not, restart the tunneler to recreate the rules.
+      - case: the address is IPv6
+        repair: Use an IPv4 address in the service's intercept config.
+      - case: the chain exists but has no TPROXY rule
+        repair: Load the kernel module.
+        command: sudo modprobe xt_TPROXY
+        run-on: the tunneler's host
+      - repair: Restart the tunneler to recreate the chain and its rules.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-      - repair: If the rule is still missing, load the `xt_TPROXY` kernel module and use an IPv4 address.
+      - confirm: Confirm that the rule exists.
+        command: sudo iptables -t mangle -S NF-INTERCEPT
+        expect: a TPROXY rule for the service's address.
+        run-on: the tunneler's host
     see-also: >-
       `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The lost chain
       (openziti/ziti#1073) is fixed in 0.27.9. If two services share a hostname, a rule can be missing without this
@@ -156,10 +165,11 @@ signatures:
           Check whether the identity should have Dial permission. If the router only hosts services, no action is
           needed.
         command: ziti edge policy-advisor identities {.identity} -q
-      - repair: >-
-          If this router should intercept traffic, first add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE`
-          under `[Service]`.
+      - repair: If this router should intercept traffic, first grant it these capabilities.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
         run-on: the tunneler's host (paths are for a packaged router)
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
         risky: true
@@ -198,7 +208,7 @@ signatures:
         command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
         run-on: the tunneler's host (paths are for a packaged router)
         for: not hosts-file
-      - prevent: If the DNS IP range is full, enlarge `dnsSvcIpRange`.
+      - repair: If the DNS IP range is full, enlarge `dnsSvcIpRange`.
         run-on: the tunneler's host
         warning: choose an unused range; real hosts inside it become unreachable.
         for: not hosts-file
@@ -243,16 +253,22 @@ signatures:
     steps:
       - check: Check the service's capabilities and file descriptor limit.
         command: systemctl show ziti-router -p AmbientCapabilities -p LimitNOFILE
+        expect: '`cap_net_admin`, and a limit of at least 65535.'
         run-on: the tunneler's host (paths are for a packaged router)
         for: not no-supported-protocols
-      - repair: >-
-          If CAP_NET_ADMIN is missing, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`.
+      - repair: If CAP_NET_ADMIN is missing, grant it.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
         run-on: the tunneler's host (paths are for a packaged router)
         for: not too-many-open or no-supported-protocols
         risky: true
-      - prevent: Raise `LimitNOFILE` under `[Service]`.
+      - repair: Raise the open file limit.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          LimitNOFILE=<higher-limit>
         run-on: the tunneler's host (paths are for a packaged router)
         for: too-many-open
       - repair: Restart the tunneler.
@@ -308,6 +324,7 @@ signatures:
         for: unexpected-proxy-protocol
       - check: Find the process that is using the port.
         command: '@show-port {listen-port}'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the tunneler's host
         for: not permission-denied or unable-resolve-binding or unexpected-proxy-protocol
       - repair: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
@@ -363,16 +380,20 @@ signatures:
         for: use-closed-network
       - check: Compare the limit with the number of open descriptors.
         command: grep 'open files' /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
+        expect: a count near the limit, unless connections have closed since.
         run-on: the tunneler's host
         for: too-many-open
-      - prevent: >-
-          If the load needs more descriptors, raise `LimitNOFILE` under `[Service]`. The router package already allows
-          65535.
+      - repair: If the load needs more descriptors, raise the limit. The router package already allows 65535.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          LimitNOFILE=<higher-limit>
         run-on: the tunneler's host (paths are for a packaged router)
         for: too-many-open
-      - repair: Fix the logged error, then restart the tunneler.
+      - recipe: inner-error
+        for: not use-closed-network or too-many-open
+      - repair: Restart the tunneler, which does not reopen the listener automatically.
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-        for: not use-closed-network
+        for: [not use-closed-network, any]

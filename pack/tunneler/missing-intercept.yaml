@@ -46,13 +46,18 @@ diagnoses:
       rule for it. Connections to that service time out without an error.
     cause: This is a known bug (openziti/ziti#3867), fixed in OpenZiti 1.6.18, 2.0.1 and 2.1.0.
     remedy:
-      - check: Confirm that the second service has no rule.
+      - check: List the tunneler's intercept rules.
         command: sudo iptables -t mangle -S NF-INTERCEPT
+        expect: a rule for only one of the services.
         run-on: '{node}'
       - prevent: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
         warning: restarting drops all connections through this process.
-      - repair: Until then, give each service a unique hostname.
+      - repair: If you cannot upgrade yet, give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
+      - confirm: Confirm that both services are intercepted.
+        command: sudo iptables -t mangle -S NF-INTERCEPT
+        expect: a rule for each service.
+        run-on: '{node}'
     confirm:
       - command: ziti version
         expect: a version without the fix

@@ -28,6 +28,7 @@ signatures:
         for: resolver-configuration
       - check: Find the process that is using port 53.
         command: '@show-port 53'
+        expect: its name and PID. No row means that the port is free again.
         run-on: the tunneler's host
         for: address-already-in
       - repair: Run the tunneler as root.
@@ -110,42 +111,48 @@ signatures:
     steps:
       - check: Check whether the process is root or has CAP_NET_ADMIN.
         command: systemctl show ziti-router -p User -p AmbientCapabilities
+        expect: '`cap_net_admin`, or root as the user.'
         run-on: the tunneler's host (paths are for a packaged router)
         for: not denied or other-error or other-os
-      - repair: >-
-          For the router's Linux package, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under
-          `[Service]`, and start the router.
-        command: sudo systemctl edit ziti-router
-        run-on: the tunneler's host (paths are for a packaged router)
-        if: {platform: package}
-        risky: true
-        for: [denied, not other-error or other-os]
-      - repair: 'In Docker, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
-        command: docker compose up -d
-        run-on: the container host
-        warning: recreating the container destroys any router files that are not in a volume.
-        if: {platform: docker}
-        risky: true
-        for: [denied, not other-error or other-os]
-      - repair: In Kubernetes, run the container as root and add `NET_ADMIN` to its `securityContext`.
-        if: {platform: kubernetes}
-        risky: true
-        for: [denied, not other-error or other-os]
-      - repair: If you use `ziti tunnel tproxy` or `ziti tunnel run`, run it as root.
-        run-on: the tunneler's host
-        risky: true
-        for: [denied, not other-error or other-os]
       - repair: >-
           Fix the logged error: see `tunnel-iptables-unusable`, `tunnel-lan-interface-unknown` or
           `tunnel-diverter-failed`.
         for: other-error
       - repair: To intercept traffic on this host, use ziti-edge-tunnel or Ziti Desktop Edge instead.
         for: other-os
-      - repair: >-
-          If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.
+      - case: the router does not need to intercept traffic
+        repair: 'Set `mode: host` in its tunnel listener and start it.'
         run-on: the tunneler's host
         warning: applications that rely on this router's intercepts will lose access.
         for: any
+      - case: you use `ziti tunnel tproxy` or `ziti tunnel run`
+        repair: Run the tunneler as root.
+        run-on: the tunneler's host
+        risky: true
+        for: [denied, not other-error or other-os]
+      - case: the router runs from the Linux package
+        repair: Grant the router these capabilities, and start it.
+        command: sudo systemctl edit ziti-router && @start ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
+        run-on: the tunneler's host (paths are for a packaged router)
+        if: {platform: package}
+        risky: true
+        for: [denied, not other-error or other-os]
+      - case: it runs in Docker
+        repair: 'Set `user: root` and `cap_add: [NET_ADMIN]`, then recreate the container.'
+        command: docker compose up -d
+        run-on: the container host
+        warning: recreating the container destroys any router files that are not in a volume.
+        if: {platform: docker}
+        risky: true
+        for: [denied, not other-error or other-os]
+      - case: it runs in Kubernetes
+        repair: Run the container as root and add `NET_ADMIN` to its `securityContext`.
+        if: {platform: kubernetes}
+        risky: true
+        for: [denied, not other-error or other-os]
     see-also: >-
       A router logs this in `error starting` and enters a restart loop under systemd, with its links and clients down.
       `ziti tunnel` prints it on the terminal.
@@ -184,15 +191,18 @@ signatures:
     steps:
       - check: Check whether iptables is installed, and which variant.
         command: iptables -V
+        expect: a version, followed by `nf_tables` or `legacy`.
         run-on: the tunneler's host
       - repair: Install the `iptables` package. Its nft variant works, but nftables alone does not.
         command: sudo apt-get install iptables
         run-on: the tunneler's host
         for: not-installed
       - repair: >-
-          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
-          root` and `cap_add: [NET_ADMIN]`.
+          Grant the tunneler these capabilities. In a container, use `user: root` and `cap_add: [NET_ADMIN]` instead.
         command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
         run-on: the tunneler's host (paths are for a packaged router)
         for: permission-denied
         risky: true
@@ -208,7 +218,7 @@ signatures:
         command: sudo modprobe iptable_mangle
         run-on: the host itself
         for: no-mangle-table
-      - repair: Start the router, or run `ziti tunnel` again if that is the tunneler.
+      - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         for: any
@@ -234,6 +244,7 @@ signatures:
     steps:
       - check: List the network interfaces.
         command: ip -br link
+        expect: the LAN interface's name in the first column.
         run-on: the tunneler's host
       - repair: >-
           Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. Without it,
@@ -265,6 +276,7 @@ signatures:
     steps:
       - check: Run the diverter manually as the tunneler's user.
         command: '{.program|the path of the diverter} -V'
+        expect: its version. Otherwise, correct its path or permissions, and restart the tunneler.
         run-on: the tunneler's host
       - repair: 'To use iptables instead, set `mode: tproxy` or omit `--diverter`, and restart the tunneler.'
         command: '@restart ziti-router'
@@ -346,13 +358,13 @@ signatures:
           `<name>:<port>:udp`.
         run-on: the tunneler's host
         for: service-list
+      - repair: If the service name contains a colon, set its port in a `proxy.v1` config instead.
+        versions: '>=1.7'
+        for: service-list
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         for: any
-      - repair: If the service name contains a colon, set its port in a `proxy.v1` config instead.
-        versions: '>=1.7'
-        for: service-list
 
   - id: tunnel-working-directory-missing
     title: 'Tunneler exited: cannot resolve a relative identity directory'
