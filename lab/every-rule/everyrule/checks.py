@@ -85,7 +85,8 @@ def recovers(case):
 
 
 def confirms(case):
-    require(case.failing.lead and "--after" in case.failing.text and not case.is_lasting)
+    is_provable = "--after" in case.failing.text or "has stayed up" in words(case.failing.text)
+    require(case.failing.lead and is_provable and not case.is_lasting)
     result = case.fresh.follow_up
     if result["fate"] in ("mended", "was-over"):
         return
