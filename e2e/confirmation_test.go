@@ -30,7 +30,7 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 		"an error of the CLI":    {first(fromCLI), "running the failed command again", false},
 		"a slow crash loop":      {first("", "testdata/raft/slow-crash-loop"), "confirm the fix", true},
 		"a crash":                {first(crashed), "has stayed up", false},
-		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "laptop-17 connects to er2", true},
+		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "port accepts connections", false},
 		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "confirm", false},
 		"a removed member":       {first("", "testdata/raft/removed-running"), "no longer running", false},
 	} {

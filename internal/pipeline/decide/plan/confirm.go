@@ -26,8 +26,8 @@ var proofs = []struct {
 	{"by-command", (*draft).isErrorOfCLI},
 	{"cluster", func(d *draft) bool { return d.Members != nil }},
 	{"by-status", func(d *draft) bool { return d.hasCrashed() && d.serverUnit() != "" }},
-	{"by-router-list", func(d *draft) bool { return d.lostConnectionAt(rules.ControlLayer) }},
-	{"by-link-list", func(d *draft) bool { return d.lostConnectionAt(rules.LinkLayer) }},
+	{"by-router-list", func(d *draft) bool { return d.lost(diagnosis.ControlChannel, rules.ControlLayer) }},
+	{"by-link-list", func(d *draft) bool { return d.lost(diagnosis.RouterLink, rules.LinkLayer) }},
 	{"by-host-log", func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
 	{"by-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
 	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesStart() }},
@@ -84,14 +84,10 @@ func (d *draft) serverUnit() string {
 	return d.set.UnitOf(kind, "")
 }
 
-// lostConnectionAt reports whether the incident is at a layer, and its first lost connection is a router's.
-func (d *draft) lostConnectionAt(layer rules.Layer) bool {
-	lost := d.Identity().Connections
-	if rules.Layer(d.Layer) != layer || len(lost) == 0 {
-		return false
-	}
-	from, to := d.Finding.Scope.Node(lost[0].From), d.Finding.Scope.Node(lost[0].To)
-	return from.Kind == diagnosis.Router && (to.Kind == diagnosis.Router) == (layer == rules.LinkLayer)
+// lost reports whether the incident is at a layer, and its first failed connection is of a kind.
+func (d *draft) lost(kind diagnosis.LinkKind, layer rules.Layer) bool {
+	failed := d.Identity().Connections
+	return rules.Layer(d.Layer) == layer && len(failed) > 0 && failed[0].Kind == kind
 }
 
 // operation returns what failed, such as "enroll an identity", or "" if the rule does not say. The operation of

@@ -13,11 +13,23 @@ func TestConfirmation(t *testing.T) {
 		return func(d *draft) { d.Impact = &diagnosis.Impact{Services: services} }
 	}
 	quiet := func(d *draft) { d.Finding.Scope.Quiet = map[string]bool{"r1": true, "t1": true} }
+	loses := func(kind diagnosis.ConnectionKind, layer string) setup {
+		return func(d *draft) {
+			d.Layer, d.Map = layer, &diagnosis.IncidentMap{
+				Elements:    []diagnosis.MapElement{{Name: "r1"}, {Name: "r2", Role: diagnosis.MapRouter}},
+				Connections: []diagnosis.MapConnection{{To: 1, Kind: kind, State: diagnosis.MapFailed}},
+			}
+		}
+	}
 	const hosted = "failed 5; dial@t2 0 at=host went=ok service=s1"
 	check(t, []row{
 		{"a check is repeated on the files", proof("failed 0", func(d *draft) { d.Finding.Kind = finding.Check }), "files"},
 		{"the CLI keeps no log", proof("command 0"), "by-command"},
 		{"a cluster lists its members", proof("failed 0", func(d *draft) { d.Members = d.history.Now().Table() }), "cluster"},
+		{"a control channel", proof("failed@r1 0", loses(diagnosis.ControlConnection, "control")), "by-router-list"},
+		{"a link", proof("failed@r1 0", loses(diagnosis.LinkConnection, "link")), "by-link-list"},
+		{"a link that another fault broke", proof("failed@r1 0", loses(diagnosis.LinkConnection, "process")), "by-connection this node r2"},
+		{"no list has an edge connection", proof("failed@r1 0", loses(diagnosis.EdgeConnection, "edge")), "by-connection this node r2"},
 		{"a host logs the dials", proof(hosted, affects("s1")), "by-host-log t2"},
 		{"but not those of every service", proof(hosted, affects("s1", "s2")), "by-dial anyone"},
 		{"a crashed server has a status", proof("failed@r1 0", crashed, quiet), "by-status ziti-router"},

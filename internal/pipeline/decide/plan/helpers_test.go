@@ -45,6 +45,7 @@ network:
 recipes:
   - {id: recipe-export-full-log, title: Export, steps: [{do: Export it., if: {known: of-controller}}, {do: Copy it.}]}
   - {id: recipe-restart, title: Restart, steps: [{do: Restart., command: ctl restart}]}
+  - {id: recipe-long, title: Long, steps: [{do: A., versions: "<2.0"}, {do: B.}, {do: C.}, {do: D.}, {do: E.}, {do: F.}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
   - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
   - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
@@ -57,6 +58,8 @@ recipes:
       - {confirm: "cluster", if: {known: cluster}}
       - {confirm: "by-host-log {hosts}", if: {known: by-host-log}}
       - {confirm: "by-dial {client|anyone}", if: {known: by-dial}}
+      - {confirm: "by-router-list", if: {known: by-router-list}}
+      - {confirm: "by-link-list", if: {known: by-link-list}}
       - {confirm: "by-start", if: {known: by-start}}
       - {confirm: "by-connection {from} {to}", if: {known: by-connection}}
       - {confirm: "by-line", if: {known: by-line}}

@@ -13,6 +13,10 @@ import (
 // recipePointer matches a reference to a recipe, and whether it has flags already.
 var recipePointer = textutil.LazyRegexp(`zlog rules show (recipe-[\w-]+)( --)?`)
 
+// pointerWithFlags matches such a reference with all its flags, which may continue on the next line.
+var pointerWithFlags = textutil.LazyRegexp(
+	`zlog rules show recipe-[\w-]+(?: (?:\\\n *)?--[\w-]+ (?:"[^"]*"|'[^']*'|\\.|[^\s;|&"'])+)*`)
+
 // askForBranch replaces a long recipe that has branches for several versions or installations by a reference to it.
 func (d *draft) askForBranch() {
 	d.Remediation = diagnosis.AskForBranch(d.Remediation, d.addKnownFlags)
@@ -44,9 +48,13 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 		}
 	}
 	// Without all its flags, the command would print only a request for them.
-	if m := recipePointer().FindStringSubmatch(st.Command); m != nil && a.set.Recipe(m[1]) != nil {
-		st.Command = diagnosis.AddFlags(st.Command, diagnosis.MissingFlags(a.recipe(m[1]).steps))
-	}
+	st.Command = pointerWithFlags().ReplaceAllStringFunc(st.Command, func(pointer string) string {
+		id := recipePointer().FindStringSubmatch(pointer)[1]
+		if a.set.Recipe(id) == nil {
+			return pointer
+		}
+		return diagnosis.AddFlags(pointer, diagnosis.MissingFlags(a.recipe(id).steps))
+	})
 	return st
 }
 
