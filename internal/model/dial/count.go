@@ -3,13 +3,19 @@ package dial
 import "slices"
 
 // vantagePoints are the kinds of log that observe dials. Circuit events repeat the controller's log, so they count as a
-// separate one. The first five each see a dial once, and a host also sees every retry of a failed dial.
-var vantagePoints = [...]string{"client", "ingress-router", "controller", "events", "egress-router", "host", "server"}
+// separate one. So do the connections that a client aborts, whose dials it reports again if a response
+// comes after all. The first six each see a dial once, and a host also sees every retry of a failed dial.
+var vantagePoints = [...]string{
+	"client", "aborts", "ingress-router", "controller", "events", "egress-router", "host", "server",
+}
 
 // vantagePoint returns the kind of log in which an observation was made.
 func (o *observation) vantagePoint() string {
 	if o.isEvent {
 		return "events"
+	}
+	if o.loggedBy == "client" && o.reason == "unanswered" && o.service == "" && o.capture("conn") == "" {
+		return "aborts"
 	}
 	return o.loggedBy
 }
@@ -41,7 +47,7 @@ func (c *dialCount) merge(other *dialCount) {
 // total returns the number of dials. Each kind of log sees some or all of them, so the highest of their counts is the
 // best. The failures of a host count only if no other log shows any.
 func (c *dialCount) total() int {
-	const hosts = 5 // their position in vantagePoints
+	const hosts = 6 // their position in vantagePoints
 	if n := max(slices.Max(c.seen[:hosts]), c.accepted); n > 0 {
 		return n
 	}

@@ -54,6 +54,7 @@ func (n *Network) markSuperseded() {
 	}
 	for _, observations := range n.byService {
 		supersedeUnanswered(observations)
+		supersedeInterrupted(observations)
 		n.supersedePending(observations)
 		supersedeRetried(observations)
 	}
@@ -76,17 +77,17 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 			established[o.circuit] = true
 		}
 	}
-	type caller struct {
-		in              *processLog
-		service, client string
-	}
+	timedOut := pairBackendTimeouts(observations)
 	out := map[*observation]bool{}
 	unpaired := map[caller][]*observation{} // the later failures that no arrival has matched, the latest first
 	for _, o := range slices.Backward(observations) {
 		if failed[o.circuit] && o.ok != established[o.circuit] {
 			out[o] = true
 		}
-		if o.loggedBy != "host" || o.folded { // a host logs no circuit IDs
+		if timedOut[o] && o.ok {
+			out[o] = true
+		}
+		if o.loggedBy != "host" || o.folded || timedOut[o] { // a host logs no circuit IDs
 			continue
 		}
 		c := caller{o.log, o.service, o.client}

@@ -38,3 +38,14 @@ func TestSuccessAt_DialIsPendingWhileOthersTimeOut(t *testing.T) {
 		}
 	}
 }
+
+func TestTally_AbortedDialCountsOnce(t *testing.T) {
+	n := newNetwork(
+		failedDial("client", 1, at("08:00:40"), "client", "unsure unanswered"),
+		failedDial("client", 2, at("08:00:50"), "client", "unsure unanswered"),
+		failedDial("client", 3, at("08:04:30"), "client", "unsure host-refused", "service wiki"),
+	)
+	if got := n.Tally("", at("08:00:00"), at("08:05:00")).Failed; got != 2 {
+		t.Errorf("%d dials failed, want 2", got)
+	}
+}
