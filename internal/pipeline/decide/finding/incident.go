@@ -47,6 +47,7 @@ type Failure struct {
 	Edges              []Edge
 
 	Own       bool // the observers report something about themselves
+	Account   bool // the lines state the cause, so no inference from connections replaces them
 	Vague     bool // the lines name neither an error nor a target
 	OnDemand  bool // only requests show the failure, so its lines may start late and pause
 	Displaced bool // the timestamps are far outside the period of the other logs
@@ -155,6 +156,7 @@ type Change struct {
 	Line        *event.Match
 	Description string // a sentence without its period
 	Related     bool   // the change is on the node at fault, or can cause such a failure
+	IsEdit      bool   // an event of the controller, which names the entity and the author
 }
 
 // A Clue is a line that stands out at the onset or the end of an incident, whether or not a rule knows it.

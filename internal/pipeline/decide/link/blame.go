@@ -16,7 +16,7 @@ import (
 // explanations that were tested.
 func (n *network) blame(g *group) *finding.Fault {
 	lead := g.Lead()
-	if lead.Of.IsClusterRule() || lead.Of.IsConclusiveBug() {
+	if lead.Of.IsClusterRule() {
 		return nil
 	}
 	fault := n.explain(g)

@@ -26,6 +26,24 @@ func causesLoop(cause, effect *finding.Linked) bool {
 	})
 }
 
+// endsProcess reports whether one of some lines of c is the reason for a crash, in a loop or not.
+func endsProcess(c *finding.Linked, lines []*event.Match) bool {
+	if len(loopsEndedBy(c, lines)) > 0 {
+		return true
+	}
+	// An application that exits once after a failed dial is not at fault.
+	if c.Kind != finding.Signature || c.Symptom || c.Scope.Rules.LayerOf(c.Signature) == rules.DialLayer {
+		return false
+	}
+	return slices.ContainsFunc(lines, func(m *event.Match) bool {
+		if m.Level < event.LevelFatal && c.Signature.Severity != diagnosis.Critical {
+			return false
+		}
+		p := c.Scope.History.PeriodsOf(m.Node).At(m.LastAt.Add(event.Simultaneous))
+		return p.State == diagnosis.MemberCrashed && p.Line != nil && m.Coincides(p.Line)
+	})
+}
+
 // loopsEndedBy returns, by node, the crash loops whose last exit has its reason among some lines of c. That is the line
 // of the exit itself, or a critical error at the same moment.
 func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process.CrashLoop {

@@ -16,6 +16,8 @@ func (n *network) findPlace(g *group) inventory.Set {
 	lead := g.Lead()
 	dials := n.dialOf(lead.Of)
 	switch {
+	case g.Place != nil: // see keepAccount
+		return g.Place
 	case g.Fault != nil && g.Fault.Observation:
 		return nil
 	case g.Fault != nil:

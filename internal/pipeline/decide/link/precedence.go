@@ -21,7 +21,7 @@ func precedence(a, b *finding.Failure) int {
 			generic.Btoi(c.Unconfirmed && c.Symptom),
 			generic.Btoi(!f.Own), // a node's error about itself
 			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
-			generic.Btoi(!givesReasonForRejection(f)),
+			generic.Btoi(!isRejection(f) && !givesReasonForRejection(f)),
 			-breadth(f),
 			generic.Btoi(!namesTargetAndError(f)),
 		}
@@ -84,6 +84,9 @@ func seenOnlyByControllers(f *finding.Failure) bool {
 // saysWhy reports whether f gives the reason for a symptom that the same node logged at the same time. f then leads,
 // even if it is at a later layer or at none.
 func saysWhy(f, symptom *finding.Failure) bool {
+	if rejectsExitingRouter(f, symptom) {
+		return true
+	}
 	c := f.Of
 	if !isSymptomOf(c, symptom.Of) || f.OnDemand {
 		return false

@@ -1,0 +1,82 @@
+package link
+
+import (
+	"slices"
+	"time"
+
+	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// isAccount reports whether the lines of f state why something fails. They do if they name a bug or a fault of their
+// own node, or if their rule declares it.
+func isAccount(f *finding.Failure) bool {
+	switch c := f.Of; {
+	case c.IsConclusiveBug():
+		return true
+	case c.Symptom || c.Unconfirmed:
+		return false
+	case c.Kind == finding.Rule:
+		return c.Rule.StatesCause
+	default:
+		return c.Kind == finding.Signature && (f.Own || c.Signature.StatesCause)
+	}
+}
+
+// isRejection reports whether f is an account of why one end of a connection does not accept the other.
+func isRejection(f *finding.Failure) bool { return f.Account && !f.Own && !f.Of.IsConclusiveBug() }
+
+// involves reports whether a rejection is about all of some nodes, which have failed since a time. A controller is a
+// party to too many connections to count. If it does not log which router it rejects, only the onset can tell.
+func involves(rejection *finding.Failure, nodes inventory.Set, since time.Time) bool {
+	parties := inventory.Union(rejection.Observers, rejection.Targets).OfKind(inventory.Router, inventory.Tunneler)
+	if len(parties) == 0 {
+		return nodes.HasOnly(inventory.Router) && since.Sub(rejection.Start).Abs() <= together
+	}
+	return len(nodes.Without(parties)) == 0
+}
+
+// rejectsExitingRouter reports whether f says why a router has no control channel, and exit says only that this router
+// exited. A router that no controller accepts at startup exits.
+func rejectsExitingRouter(f, exit *finding.Failure) bool {
+	if !isRejection(f) || f.Layer != rules.ControlLayer || !exit.Own || !exit.Of.Symptom {
+		return false
+	}
+	return involves(f, exit.Observers, exit.Start) && f.Start.Sub(exit.Start) <= event.Nearby
+}
+
+// keepAccount drops a fault that was inferred from failing connections, if the lead of g states why they fail. By then
+// the fault has grouped and dated the incident. It leaves only its place.
+func (g *group) keepAccount() {
+	lead, fault := g.Lead(), g.Fault
+	if !lead.Account || fault == nil || fault.Reason != nil || len(fault.Edges) == 0 {
+		return
+	}
+	if isRejection(lead) {
+		if !accountsFor(lead, fault) {
+			return
+		}
+		if !fault.Observation {
+			g.Place = fault.Place
+		}
+	}
+	g.Fault, g.Arguments = nil, nil
+}
+
+// accountsFor reports whether a rejection is about the place of a fault, and lasted as long. A router that has been
+// rejecting one client all day can still go down.
+func accountsFor(rejection *finding.Failure, fault *finding.Fault) bool {
+	first, last := fault.Edges[0].Line.At, fault.Edges[0].Line.LastAt
+	for _, e := range fault.Edges {
+		first, last = event.Earlier(first, e.Line.At), event.Later(last, e.Line.LastAt)
+	}
+	end := event.Later(rejection.Last, rejection.LastOccurrence().Until.Time)
+	if !involves(rejection, fault.Place, first) || last.Sub(end) > together {
+		return false
+	}
+	isDuring := func(m *event.Match) bool { return m.LastAt.After(first) && m.At.Before(last) }
+	isBrief := last.Sub(first) <= event.Nearby
+	return isBrief || first.Sub(rejection.Start) <= together || slices.ContainsFunc(rejection.Lines, isDuring)
+}
