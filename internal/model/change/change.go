@@ -25,6 +25,7 @@ type Change struct {
 	Service string // the service that changed, if any
 	Router  string // the ID of the router that changed, if any
 	IsLocal bool   // the change concerns only the node that logged it
+	Edit    *Edit  // set if the line is an event about an entity
 	// IsNewHost is set if the node that logged the change began to host Service.
 	IsNewHost bool
 	// IsKnownCause is set if the line's signature produces failures. Other changes are usually harmless.

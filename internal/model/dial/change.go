@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/model/change"
 )
@@ -20,6 +22,7 @@ type changeLine struct {
 const (
 	changeLookback   = 15 * time.Minute // how far to look back if no dial succeeded earlier
 	propagationDelay = 2 * time.Minute  // how long a change can take to reach every router
+	maxFieldsNamed   = 3                // of those that an edit changed
 )
 
 // addChange records the line m as a change, if its signature says which steps it can affect.
@@ -46,6 +49,15 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 		}
 		if by := m.Capture("by"); by != "" {
 			c.Description += " by " + by
+		}
+	}
+	if m.Capture("entity") != "" {
+		c.Edit = change.ParseEdit(m.Capture("name"), m.Text)
+		if c.Edit.IsBookkeeping {
+			return
+		}
+		if len(c.Edit.Fields) > 0 {
+			c.Description += " (" + textutil.AndAtMost(c.Edit.Fields, maxFieldsNamed, "other fields") + ")"
 		}
 	}
 	r.changeLines = append(r.changeLines, c)
@@ -112,7 +124,13 @@ func (n *Network) selectChanges(d *Dial) {
 			routers[cmp.Or(n.routers.IDOf[egress], egress)] = true
 		}
 	}
+	involved := sync.OnceValue(func() map[string]bool {
+		return n.Involved([]string{d.Service}, textutil.SortedKeys(routers), since, d.lastFailure().lastTime())
+	})
 	for _, c := range n.changes.Between(from, since) {
+		if c.Edit != nil && !c.Edit.Concerns(involved()) {
+			continue
+		}
 		onPath := c.Router == "" || len(routers) == 0 || routers[c.Router]
 		onService := c.Service == "" || n.names.Services.Name(c.Service) == d.Service
 		if onPath && onService && c.CanBreak(d.Step, d.Why) {

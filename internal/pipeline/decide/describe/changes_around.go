@@ -25,8 +25,10 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	for _, name := range inc.Involved {
 		all = append(all, startsAround(c, name)...)
 	}
-	triggers := []*event.Match{
-		cmp.Or(relatedChange(c), &finding.Change{}).Line, cmp.Or(inc.Fault, &finding.Fault{}).Trigger,
+	triggers := []*event.Match{cmp.Or(inc.Fault, &finding.Fault{}).Trigger}
+	// An edit is not quoted, and a known cause takes its place in the summary.
+	if t := relatedChange(c); t != nil && (!t.IsEdit || strings.Contains(d.Summary, t.Description[1:])) {
+		triggers = append(triggers, t.Line)
 	}
 	all = slices.DeleteFunc(all, func(t diagnosis.Turn) bool {
 		return slices.ContainsFunc(triggers,

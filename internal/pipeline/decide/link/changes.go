@@ -2,6 +2,8 @@ package link
 
 import (
 	"slices"
+	"strings"
+	"sync"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -22,10 +24,11 @@ var stepsOfLayer = map[rules.Layer]string{
 // An onset is the beginning of an incident, against which the preceding changes are weighed.
 type onset struct {
 	*network
-	g        *group
-	involved inventory.Set // the nodes at fault or, if those are unknown, both ends of the failing connections
-	suspects []string      // see suspectsOf
-	failing  []string      // the steps and reasons with which dials fail
+	g           *group
+	involved    inventory.Set          // the nodes at fault or, if those are unknown, both ends of the failing connections
+	suspects    []string               // see suspectsOf
+	failing     []string               // the steps and reasons with which dials fail
+	identifiers func() map[string]bool // listIdentifiers, computed once
 }
 
 // findChanges records in g the restarts and the edits of the ten minutes before the incident, marks those that can have
@@ -43,9 +46,10 @@ func (n *network) findChanges(g *group) {
 			if isNewBurst && o.isProducedBy(&c) {
 				g.Cause, g.CauseOn = c.Line, n.namedIn(c.Line)
 			}
-		case c.IsNews() && g.start.Sub(c.Line.At) <= event.Related && n.Node(c.Line.Node).Name != "":
-			g.Changes = append(g.Changes,
-				finding.Change{Line: c.Line, Description: c.Description, Related: o.canFollow(&c)})
+		case c.IsNews() && g.start.Sub(c.Line.At) <= event.Related && o.isInScope(&c):
+			g.Changes = append(g.Changes, finding.Change{
+				Line: c.Line, Description: c.Description, Related: o.canFollow(&c), IsEdit: c.Edit != nil,
+			})
 		}
 	}
 	g.LastEdits = o.lastEdits()
@@ -93,7 +97,46 @@ func (n *network) onsetOf(g *group) onset {
 			o.failing = append(o.failing, word)
 		}
 	}
+	o.identifiers = sync.OnceValue(o.listIdentifiers)
 	return o
+}
+
+// listIdentifiers returns the names, IDs and addresses of what the incident is about.
+func (o onset) listIdentifiers() map[string]bool {
+	services := inventory.Union(o.g.Services, o.g.Lead().Targets.OfKind(inventory.Service))
+	return o.Dials.Involved(services.Names(), o.involved.Names(), o.g.start, o.g.last)
+}
+
+// isInScope reports whether a change was made in the cluster of the incident. A file of events belongs to no cluster,
+// so if there are several, only its content can tell.
+func (o onset) isInScope(c *change.Change) bool {
+	if o.Node(c.Line.Node).Name != "" {
+		return true
+	}
+	return c.Edit != nil && (o.Cluster == "" || o.isAbout(c.Edit))
+}
+
+// isAbout reports whether the incident shares an identity, a service or an address with an edit, or its first error has
+// the ID of the edited entity.
+func (o onset) isAbout(e *change.Edit) bool {
+	words := strings.FieldsFunc(o.g.Lead().Lines[0].Text, func(r rune) bool {
+		return strings.ContainsRune(` "\=:,/()[]{}`, r)
+	})
+	return e.Concerns(o.identifiers()) || slices.Contains(words, e.ID)
+}
+
+// canFollowEdit reports whether the incident can be the result of an edit that an event reports.
+func (o onset) canFollowEdit(c *change.Change) bool {
+	lead := o.g.Lead()
+	if o.g.Fault != nil || lead.Own || lead.Of.IsClusterRule() {
+		return false
+	}
+	if isNetworkError := lead.Class != "" && lead.Class != rules.Trust; isNetworkError {
+		return lead.Layer == rules.BackendLayer && c.CanBreak("server") && o.isAbout(c.Edit)
+	}
+	// A client that has lost a service does not dial it, so no step is known to fail.
+	isStepKnown := slices.ContainsFunc(o.failing, func(step string) bool { return step != "" })
+	return (c.CanBreak(o.failing...) || !isStepKnown && c.CanBreak("intercept")) && o.isAbout(c.Edit)
 }
 
 // isTooLate reports whether a change followed the first failure.
@@ -110,6 +153,8 @@ func (o onset) canFollow(c *change.Change) bool {
 	switch {
 	case g.Fault != nil && g.Fault.Trigger == c.Line: // the text of the fault describes it
 		return false
+	case c.Edit != nil:
+		return o.canFollowEdit(c)
 	case c.IsLocal && lead.OnDemand && o.workedAfter(c):
 		return false
 	case c.IsLocal:

@@ -1,0 +1,45 @@
+package dial
+
+import (
+	"net"
+	"strings"
+	"time"
+)
+
+// Involved returns the names, IDs and addresses by which an edit can refer to a failure. They are those of some
+// services and nodes, of the hosts and backends of the services, and of the clients whose dials failed in a period.
+func (n *Network) Involved(services, nodes []string, from, to time.Time) map[string]bool {
+	all := map[string]bool{}
+	add := func(words ...string) {
+		for _, word := range words {
+			all[word] = true
+			if host, _, err := net.SplitHostPort(word); err == nil {
+				all[host] = true
+			}
+		}
+	}
+	for _, node := range nodes {
+		add(node, n.routers.IDOf[node])
+	}
+	for _, service := range services {
+		add(service, n.names.Services.IDOf[service])
+		add(n.Providers(service)...)
+		for _, o := range selectDials(n.byService[service], false, from, to) {
+			add(o.client, o.clientID, o.log.client, o.server, o.capture("check"))
+		}
+		for _, l := range n.orderedLogs {
+			add(l.hosts[service])
+			if m := l.interceptsAt[service]; m != nil {
+				add(strings.FieldsFunc(m.Capture("addresses"), isListPunctuation)...)
+			}
+		}
+	}
+	for _, l := range n.orderedLogs {
+		if all[l.node.Name] {
+			add(l.client, l.node.RouterID)
+		}
+	}
+	return all
+}
+
+func isListPunctuation(r rune) bool { return strings.ContainsRune(`", `, r) }
