@@ -379,6 +379,7 @@ moved:
     to: controller-without-certificate
     texts:
       - 'could not create controller during peer(s) connection'
+  - {from: controller-refused-request, to: controller-certificate-renewed-without-restart}
   - {from: data-dir-failed, to: saved-controller-list-unusable, texts: ['failed to initialize data directory']}
   - from: database-entry-of-newer-release
     to: authenticator-type-mismatch

@@ -1,0 +1,59 @@
+# Tokens that a controller signs with a key that it has not published.
+version: 1
+
+signatures:
+  - id: controller-token-key-unknown
+    title: Controller rejected a token with an unknown key ID
+    category: certificates
+    severity: info
+    finding: false
+    when: [{msg: {is: '{quote:controller-refused-request}'}, error: 'keyfunc: invalid kid'}]
+    harmless-note: A few are expected for tokens that were issued before a certificate renewal.
+    meaning: The token was signed with a certificate whose key the controllers have not published.
+    samples:
+      match: ['{"error":"token is unverifiable: error while executing keyfunc: invalid kid: 70759507","level":"error","msg":"responded with error","operation":"create.circuit"}']
+      no-match: ['{"error":"token has invalid claims: token is expired","level":"error","msg":"responded with error","operation":"create.circuit"}']
+
+diagnoses:
+  # ziti 1.6.8: env/appenv.go:254 signs with the current certificate. sync_strats/sync_instant.go:884 publishes its key
+  # at startup, and env/broker.go:98 when the leader changes or a peer connects.
+  - id: controller-certificate-renewed-without-restart
+    title: Controller certificate was renewed without a restart
+    headline: 'Controllers reject new tokens (invalid kid): a certificate was renewed without a restart'
+    resolved-headline: 'Controllers rejected new tokens (invalid kid): a certificate was renewed without a restart'
+    layer: api
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      {renewed} reloaded its certificate while it was running. A controller signs new tokens with the key ID of the new
+      certificate, but a reload does not publish that ID. Sessions from before the renewal still work.
+    resolved-summary: >-
+      {renewed} reloaded its certificate while it was running. A controller signs new tokens with the key ID of the new
+      certificate, but a reload does not publish that ID. A restart does.
+    remedy:
+      - repair: Restart the controllers one at a time, waiting for each to rejoin.
+        command: '@restart ziti-controller'
+        run-on: each controller's host
+        warning: never restart two at once, or quorum may be lost. With one controller, new dials pause.
+        impact: stop
+      - prevent: Make the renewal job restart the controllers, one at a time.
+    confirm:
+      - command: "@log ziti-controller | grep 'invalid kid'"
+        expect: the errors begin after the reload
+    alternatives:
+      - cause: The tokens were signed with the previous certificate.
+        check: the errors stop once the affected clients re-authenticate.
+    references: ["https://github.com/openziti/ziti/issues/4116"]
+    evidence: [controller-token-key-unknown]
+    labels: {identity-reload: the renewal}
+    retried: {limit: 5m}
+    when:
+      - confidence: likely
+        blame: [renewed]
+        starts-at: rejected
+        steps:
+          - {see: controller-token-key-unknown, at: renewed, as: rejected}
+          - {see: identity-reload, at: renewed, as: reload, within: {of: rejected, from: -24h, to: 0s}}
+          - {see: controller-token-key-unknown, times: 3, within: {of: rejected, from: -10m, to: 10m}}
+          - {absent: start-controller, at: renewed, after: reload, before: rejected}
