@@ -75,6 +75,7 @@ signatures:
     title: Router certificate fingerprint mismatch
     category: routers
     severity: error
+    states-cause: true
     program: controller
     operation: connect to a controller
     when:
@@ -142,6 +143,7 @@ signatures:
     title: Router enrollment is incomplete
     category: routers
     severity: error
+    states-cause: true
     program: controller
     operation: connect to a controller
     when:
@@ -194,6 +196,7 @@ signatures:
     title: Disabled router tried to connect to the controller
     category: routers
     severity: error
+    states-cause: true
     when:
       - {msg: {is: '{quote:dial-router-disabled}'}, func: 'ConnectHandler).HandleConnection'}
       - {msg: 'router disabld, routerId'}
@@ -217,6 +220,7 @@ signatures:
     title: Controller cannot verify a router's certificate
     category: routers
     severity: error
+    states-cause: true
     when:
       - {msg: 'connection handler error for [', text: '(x509: '}
       - {msg: 'unable to verify dialer, routerId'}
