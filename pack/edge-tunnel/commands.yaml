@@ -63,5 +63,9 @@ signatures:
       - repair: Log in with that provider.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the tunneler's host
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     samples:
       match: ['{"Success":false,"Error":"failed to start external auth","Code":500}']

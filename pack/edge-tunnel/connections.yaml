@@ -29,14 +29,17 @@ signatures:
         if: {text: [crypto method mismatch]}
       - {id: no-peer-key, if: {text: [no peer key, did not receive peer key]}}
     steps:
-      - repair: If the encryption setting has just changed, restart the hosting tunneler, then the client if needed.
+      - case: the encryption setting has just changed
+        repair: Restart the hosting tunneler, then the client if needed.
         command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         warning: this drops all connections through the tunneler, for every identity.
-      - repair: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
+      - case: any routers run 2.1.0-pre1 or 2.1.0-pre2
+        repair: Move them to a different version.
         warning: restarting a router drops the connections through it.
         for: not no-peer-key
-      - repair: If the error persists, run the same version and encryption method on both ends.
+      - case: otherwise
+        repair: Run the same version and encryption method on both ends.
         warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
     see-also: >-
       The peer logs the same marker. Related bugs: openziti/ziti-sdk-c#644 (2024) caused `crypto error` until the
@@ -179,17 +182,27 @@ signatures:
       - cause: The connection's source stopped answering TCP keepalives, as when a LAN client goes offline.
         check: new connections to the same service work.
     steps:
-      - check: >-
-          Check the client's own network path: measure packet loss to each of its edge routers. Loss to several routers
-          points to the client's Wi-Fi, VPN or uplink.
+      - check: 'Check the client''s own network path: measure packet loss to each of its edge routers.'
         command: ping -c 20 {.router-address|the address of an edge router}
+        expect: 0 lost packets.
         run-on: the affected host
-      - check: If the path is good, check that the client's edge routers are online.
+      - case: packets to several routers are lost
+        repair: Repair the client's Wi-Fi, VPN or uplink, or move the client to another network.
+      - case: a router does not reply at all
+        check: Check that the client's edge routers are online, and start any that is stopped.
         command: ziti edge list edge-routers 'true limit none'
+        expect: ONLINE true.
         for: router-offline
-      - investigate: If only one edge router is affected, read its log for that time.
+      - case: otherwise
+        check: Look for errors or a gap in the edge router's log at that time.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
+      - investigate: >-
+          Look in the system log for a Wi-Fi, VPN or address change at that time. If there is none, read the edge
+          routers' logs.
+        command: sudo journalctl --since "{.time}"
+        run-on: the affected host
+        for: resolved
     samples:
       match: ['(7)[      161.686]   ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:58420 err=-13, terminating connection']
       no-match: ['(7)[      161.686]   ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:58420 err=-14, terminating connection']
@@ -244,6 +257,7 @@ signatures:
           the failure. Otherwise, check each hosted UDP service.
       - check: Check that the server listens on that UDP port, and start it if not.
         command: sudo ss -lunp
+        expect: a row with that port. If the server uses another port, correct the service's host config.
         run-on: the backend server
         for: server-down
     samples:
@@ -477,10 +491,13 @@ signatures:
         for: no-service-policy
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
-      - repair: >-
-          If the identity should have access, add what is missing: a Dial policy for it, or the address and port in the
-          service's intercept.v1 config.
-        warning: >-
-          a Dial policy gives the service to every identity that its roles match. On an AllOf policy, adding a role
-          narrows it and revokes access for others. Create another policy instead.
+        expect: the dialed host in `addresses`, and its port in `portRanges`.
+      - case: the identity should have access but has none
+        repair: Create a Dial policy.
+        command: |-
+          ziti edge create service-policy {.policy} Dial \
+            --identity-roles @{.identity} --service-roles @{.service}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
+      - case: otherwise
+        repair: Dial an address that the intercept.v1 config covers, or add this address and port to it.

@@ -41,47 +41,51 @@ signatures:
         run-on: the client
         for: utun-device
         risky: true
-      - repair: If /dev/net/tun is missing, load the `tun` kernel module.
-        command: sudo modprobe tun
-        run-on: the affected host
-        if: {platform: linux}
-        for: device-not-opened or other-error
-      - repair: Start the tunneler, unless systemd has already restarted it.
-        command: '@start ziti-edge-tunnel'
-        run-on: the affected host
-        if: {platform: linux}
-        for: device-not-opened
-      - repair: >-
-          In a container, pass the device in: `--device /dev/net/tun` in Docker, or a `hostPath` volume in Kubernetes.
+      - case: the tunneler runs in a container
+        repair: >-
+          Recreate the container with the device: `--device /dev/net/tun --cap-add NET_ADMIN` in Docker, or a
+          `hostPath` volume and a privileged container in Kubernetes.
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
         for: device-not-opened
-      - prevent: If the module had to be loaded, have it loaded at every boot.
-        command: echo tun | sudo tee /etc/modules-load.d/tun.conf
+        risky: true
+      - case: '/dev/net/tun is missing on a Linux host'
+        repair: Load the `tun` kernel module, now and at every boot, and start the tunneler.
+        command: |-
+          sudo modprobe tun &&
+          echo tun | sudo tee /etc/modules-load.d/tun.conf &&
+          @start ziti-edge-tunnel
         run-on: the affected host
         if: {platform: linux}
-        for: device-not-opened
-      - repair: >-
-          Outside a container, run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
+        for: device-not-opened or other-error
+      - case: the tunneler runs outside a container
+        repair: Run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
         command: '@start ziti-edge-tunnel'
         run-on: the client
         if: {platform: package}
         for: not-privileged
         risky: true
-      - repair: >-
-          In Docker, recreate the container with `--device /dev/net/tun --cap-add NET_ADMIN` (`devices` and `cap_add`
-          in Compose).
+      - case: it runs in Docker
+        repair: >-
+          Recreate the container with `--device /dev/net/tun --cap-add NET_ADMIN` (`devices` and `cap_add` in
+          Compose).
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
         if: {platform: docker}
         for: not-privileged
         risky: true
-      - repair: In Kubernetes, mount /dev/net/tun and add `NET_ADMIN` to the container's `securityContext`.
+      - case: it runs in Kubernetes
+        repair: Mount /dev/net/tun, and add `NET_ADMIN` to the container's `securityContext`.
         if: {platform: kubernetes}
         for: not-privileged
         risky: true
-      - repair: If you only host services, use `run-host`, which needs no TUN device or privileges.
+      - repair: >-
+          If that is not possible and you only host services, use `run-host`, which needs no TUN device or privileges.
         for: any
+      - confirm: Confirm that the tunneler stays up.
+        command: '@tunneler tunnel_status'
+        expect: its status, with a list of identities.
+        run-on: the client
 
   - id: tunneler-dns-refused-by-system
     title: Tunneler cannot register its nameserver with systemd-resolved
@@ -132,29 +136,43 @@ signatures:
       - repair: Start D-Bus, or give the tunneler access to /run/dbus/system_bus_socket.
         run-on: the client (Linux package)
         for: no-bus
-      - repair: Run the service as root by adding `User=root` under `[Service]`.
+      - repair: Run the service as root.
         command: sudo systemctl edit ziti-edge-tunnel
+        write: |
+          [Service]
+          User=root
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
         for: access-not-permitted
         risky: true
       - check: Check that systemd-resolved responds, and that systemd is 243 or later.
         command: resolvectl status; systemctl --version
+        expect: a list of links and their DNS servers. Otherwise, start systemd-resolved.
         run-on: the client (Linux package)
         for: not refused
-      - repair: If systemd is older than 243, add `User=root` under `[Service]`.
+      - case: systemd is older than 243
+        repair: Run the service as root.
         command: sudo systemctl edit ziti-edge-tunnel
+        write: |
+          [Service]
+          User=root
         run-on: the client (Linux package)
         warning: this gives the tunneler full root privileges on the host.
         for: not refused or domains-unread or no-bus or no-interface
         risky: true
-      - repair: With polkit before 0.106 (see `pkaction --version`), as in Ubuntu 22.04, install the `.pkla` rule.
-        command: sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
+      - case: '`pkaction --version` shows polkit before 0.106, as in Ubuntu 22.04'
+        repair: Install the `.pkla` rule.
+        command: |-
+          sudo install -D -m 644 /opt/openziti/share/ziti-edge-tunnel.pkla.sample \
+            /var/lib/polkit-1/localauthority/10-vendor.d/ziti-edge-tunnel.pkla
         run-on: the client (Linux package)
         for: [polkit-rule-missing, not domains-unread or no-bus or no-interface]
         risky: true
-      - repair: With a newer polkit, install the JavaScript rule.
-        command: sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
+      - case: polkit is newer
+        repair: Install the JavaScript rule.
+        command: |-
+          sudo install -m 644 /opt/openziti/share/ziti-edge-tunnel.rules.sample \
+            /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
         run-on: the client (Linux package)
         for: [polkit-rule-missing, not domains-unread or no-bus or no-interface]
         risky: true
@@ -163,6 +181,10 @@ signatures:
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any
+      - confirm: Confirm that an intercepted hostname resolves.
+        command: '@resolve {.intercepted-name|an intercepted hostname}'
+        expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.
+        run-on: the client
     see-also: >-
       `resolvectl status` shows no DNS server on the TUN interface. See openziti/ziti-tunnel-sdk-c#752 for
       distributions where the rule fails.
@@ -198,13 +220,21 @@ signatures:
     steps:
       - check: Check that systemd-resolved is running.
         command: systemctl status systemd-resolved
+        expect: active (running).
         run-on: the client
-      - repair: If it is stopped, enable it. The tunneler service then starts automatically.
+      - case: you only host services
+        repair: Use `run-host`, which does not configure DNS.
+        run-on: the client
+      - case: systemd-resolved is stopped
+        repair: Enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
         run-on: the client
-      - repair: If it is running, install and start D-Bus, or give the tunneler access to the system bus socket.
+      - case: it is running
+        repair: Install and start D-Bus, or give the tunneler access to the system bus socket.
         run-on: the client
-      - repair: If you only host services, use `run-host`, which does not configure DNS.
+      - confirm: Confirm that the tunneler stays up.
+        command: '@tunneler tunnel_status'
+        expect: its status, with a list of identities.
         run-on: the client
 
   - id: tunneler-dns-not-set
@@ -248,23 +278,32 @@ signatures:
         warning: >-
           the tunneler never refreshes that backup, so check its nameservers first; stale ones break DNS on the host.
         for: backup-location
-      - repair: >-
-          Back up the file and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the others.
-        command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address|the nameserver address that the tunneler logs}' /etc/resolv.conf
+      - case: the host can run systemd-resolved
+        repair: Make it the host's resolver and restart the tunneler, which then configures DNS automatically.
+        run-on: the client
+        warning: running as root also works, but gives the tunneler full privileges on the host.
+        for: not-writable
+      - case: otherwise
+        repair: >-
+          Back up /etc/resolv.conf and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the
+          others. For a container, use its `--dns` option.
+        command: |-
+          sudo cp -n /etc/resolv.conf /etc/resolv.conf.old;
+          sudo vi /etc/resolv.conf
+        write: |
+          nameserver {address|<address>}
         run-on: the client
         warning: >-
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
         for: not-writable
-      - repair: >-
-          To have DNS configured automatically instead, make systemd-resolved the host's resolver, and restart the
-          tunneler.
-        run-on: the client
-        warning: running as root also works, but gives the tunneler full privileges on the host.
-        for: not-writable
       - prevent: Keep systemd-resolved enabled, so that the tunneler does not need to edit /etc/resolv.conf.
         run-on: the client
-        for: [resolved, any]
+        for: resolved
+      - confirm: Confirm that an intercepted hostname resolves.
+        command: '@resolve {.intercepted-name|an intercepted hostname}'
+        expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.
+        run-on: the client
     samples:
       match:
         - '(77)[        0.050]   ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
@@ -338,11 +377,10 @@ signatures:
       - cause: The range in `--dns-ip-range` or `ZITI_DNS_IP_RANGE` is too small.
       - cause: Clients are querying a very large number of names in a wildcard domain.
     steps:
-      - check: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
-        command: grep ZITI_DNS_IP_RANGE /opt/openziti/etc/ziti-edge-tunnel.env
-        run-on: the client (Linux package)
-      - prevent: Set RANGE to a larger, unused range, and put it in the env file or in `--dns-ip-range`.
-        command: sudo sed -i "s|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=${RANGE:?}|" /opt/openziti/etc/ziti-edge-tunnel.env
+      - repair: Set a larger, unused range, such as the default below, in the env file or in `--dns-ip-range`.
+        command: sudoedit /opt/openziti/etc/ziti-edge-tunnel.env
+        write: |
+          ZITI_DNS_IP_RANGE=100.64.0.1/10
         run-on: the client (Linux package)
         warning: >-
           an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use the default range.
@@ -350,6 +388,13 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+      - prevent: Enlarge the range in `ZITI_DNS_IP_RANGE` or `--dns-ip-range`, or it will run out again.
+        warning: an overlapping network becomes unreachable.
+        for: resolved
+      - confirm: Confirm that an intercepted hostname resolves.
+        command: '@resolve {.intercepted-name|an intercepted hostname}'
+        expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.
+        run-on: the client
 
   - id: tunneler-dns-upstream-failed
     title: Tunneler cannot query its upstream DNS server
@@ -520,14 +565,18 @@ signatures:
       - repair: >-
           If the address is in a service's intercept config, add an IPv4 address or a hostname for Windows clients.
         for: route-spec
-      - repair: If all services work, ignore this message.
       - check: >-
           If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
         command: ip route get {.address}
+        expect: the tunneler's interface, such as ziti0. If all services work, no repair is needed.
         run-on: the client
-      - repair: If another VPN client owns the route, stop that client and retry.
+      - case: another VPN client owns the route
+        repair: Stop that client and retry.
         run-on: the client
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
+      - case: otherwise
+        repair: >-
+          Fix the error that precedes this message, such as an invalid intercept address, and restart the tunneler.
 
   - id: tunneler-routes-file-failed
     title: Tunneler cannot write its route updates to /tmp

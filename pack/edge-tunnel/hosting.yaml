@@ -32,9 +32,12 @@ signatures:
     steps:
       - check: Check that the identity has Bind access to the service.
         command: ziti edge policy-advisor services {service} -q
+        expect: '`Bind: Y` for the hosting identity.'
         for: no-service-policy
       - repair: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
-        command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.identity|the name of the hosting identity}' --service-roles '@{service}'
+        command: |-
+          ziti edge create service-policy {.policy} Bind \
+            --identity-roles '@{.identity|the name of the hosting identity}' --service-roles '@{service}'
         warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.
@@ -44,6 +47,9 @@ signatures:
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the hosting tunneler's host (with sudo on Linux)
         for: ziti-context-disabled
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {service}
+        expect: at least one row.
     see-also: >-
       Clients see `service … has no terminators`. Despite its wording, `incoming connection failed` means that hosting
       has stopped for all clients.
@@ -89,14 +95,16 @@ signatures:
         for: no-edge-routers
       - repair: Start the controller, or restore this host's connection to it.
         for: controller-unavailable
-      - check: Check whether the automatic retry has created a terminator.
-        command: ziti edge list terminators 'service.name="{service,bound}"'
-      - check: If it has none, check the identity's Bind access and online routers.
+      - check: Check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service,bound} -q
+        expect: 'OKAY and `Bind: Y` for the hosting identity.'
         for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If the log also shows `unable to host service`, fix the missing access. Hosting resumes only when the
           service list changes.
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list terminators 'service.name="{service,bound}"'
+        expect: at least one row.
 
   - id: host-bind-rejected
     title: Bind on an edge router failed or was rejected
@@ -186,37 +194,54 @@ signatures:
         if: {text: [connection refused, connection timed out, no route to host, host is unreachable, unknown node or service]}
       - id: local-error
         if: {text: [permission denied, operation not permitted, too many open files, no buffer space available, not enough memory, address already in use, invalid argument]}
+      - {id: through-proxy, cause: The connection through the proxy in the host config failed., if: {text: [proxy connect failed]}}
     steps:
+      - check: Test the `proxy` that the service's host config names.
+        command: '@curl -v -m 10 -p -x {.proxy-address|the host and port of the proxy} http://{.backend-address|the host and port of the server}'
+        expect: status 200 in response to CONNECT.
+        run-on: the affected host
+        for: through-proxy
+      - case: the proxy does not respond
+        repair: Start it, or correct `proxy.address` in the host config.
+        for: through-proxy
+      - case: otherwise
+        repair: >-
+          Read the proxy's log. Allow CONNECT to the backend server if it was denied, or else start that server.
+        for: through-proxy
       - repair: If the connection should be allowed, permit it in that host's outbound firewall, SELinux or AppArmor.
         for: denied
       - repair: Find out why the server is not listening, and start it.
         run-on: '{server.host|the server''s host}'
-        for: [connection-refused, server-down]
+        for: [connection-refused, server-down, not through-proxy]
       - investigate: Read the log of the server, to find out why it was not listening.
         run-on: "{server.host|the server's host}"
-        for: [resolved, connection-refused]
+        for: [resolved, connection-refused, not through-proxy]
       - repair: Start the server's host, or allow the port through the firewalls between it and the tunneler.
-        for: [connection-timed-out, server-down]
+        for: [connection-timed-out, server-down, not through-proxy]
         risky: true
       - repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
-        for: name-unknown
-      - check: Test the connection to the backend server.
-        command: '@test-port {.address,.host} {.port}'
-        run-on: the affected host
-        for: [not name-unknown or no-local-port, connect-fails]
-      - repair: If that fails, start the server or open the firewall.
-        for: [not known-error or local-error, server-down]
-        risky: true
-      - check: >-
-          If another host of the service works, compare the address to which the server's name resolves on both, and the
-          firewall rules on their paths to it.
+        for: [name-unknown, not through-proxy]
+      - repair: >-
+          Look up the server's name here and on a host of the service that works. If the addresses differ, correct
+          this host's DNS or hosts entry.
         command: getent hosts {.address,.host}
         run-on: the affected host
-        for: not server-down or local-error or no-local-port
+        for: [others-succeed, not local-error or no-local-port or through-proxy or name-unknown]
+      - repair: >-
+          If they are the same, give this host the same firewall rules and routes to the server as the one that works.
+        for: [others-succeed, not local-error or no-local-port or through-proxy or name-unknown]
+      - check: Test the connection to the backend server.
+        command: '@test-port {.address,.host} {.port}'
+        expect: a successful connection.
+        run-on: the affected host
+        for: [not name-unknown or no-local-port or through-proxy, connect-fails]
+      - repair: If that fails, start the server or open the firewall.
+        for: [not known-error or local-error or through-proxy, server-down]
+        risky: true
       - repair: >-
           If the server has a different address or port, correct the host config, which all hosting tunnelers share.
         command: ziti edge list service configs {service} -j
-        for: server-down
+        for: [server-down, not through-proxy]
     see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
       dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.
@@ -327,10 +352,16 @@ signatures:
         for: getaddrinfo
       - check: Look up `sourceIp` in the service's intercept config.
         command: ziti edge list service configs {service} -j
-      - repair: Add that address to the hosting tunneler's loopback interface, or remove `sourceIp` from the config.
-        warning: >-
-          this host can no longer reach a real machine that has that address. Removing `sourceIp` locks clients out if
-          the server accepts only that source address.
+        expect: an address, or a variable such as `$src_ip` for the client's own address.
+      - case: the server does not need that source address
+        repair: Remove `sourceIp` from the intercept config.
+        warning: this locks clients out if the server accepts only that source address.
+        for: not eaddrinuse or getaddrinfo
+      - case: otherwise
+        repair: Add that address to the hosting tunneler's loopback interface.
+        command: sudo ip addr add "${SOURCE_IP:?the source address}" dev lo
+        run-on: the hosting tunneler's host
+        warning: this host can no longer reach a real machine that has that address.
         for: not eaddrinuse or getaddrinfo
     see-also: The client sees `rejected by application`.
 

@@ -90,16 +90,22 @@ signatures:
     steps:
       - check: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: '`Dial: N` for a client or `Bind: N` for a host, or an error if the service was deleted.'
         for: no-service-policy
-      - repair: >-
-          If the identity should have Dial or Bind but lacks it, restore the service policy or the role attribute that
-          granted it. Include the other roles or attributes, because an update replaces the list.
+      - case: the service exists and the identity should have access
+        repair: >-
+          Restore the service policy or role attribute that granted it, or create a policy. For a host, use `Bind`
+          instead of `Dial`.
+        command: |-
+          ziti edge create service-policy {.policy} Dial \
+            --identity-roles @{.identity} --service-roles @{service}
         warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+          this grants access immediately. On an AllOf policy, adding a role narrows it and revokes access for others.
         risky: true
-      - check: If the advisor does not find the service, check that it still exists.
-        command: ziti edge list services 'name="{service}"'
-      - {recipe: recipe-find-policy-change, for: resolved}
+      - case: the service was deleted by mistake
+        repair: Recreate it with its configs and role attributes.
+      - recipe: recipe-find-policy-change
+        for: resolved
     see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'
 
   - id: story-tunneler-started
@@ -143,7 +149,16 @@ signatures:
     harmless-note: This is expected when an administrator edits the config.
     meaning: The line has the new config, which decides the addresses and ports that the tunneler connects to.
     steps:
-      - repair: Compare the config in that line with the intended one, and correct it or undo the edit.
+      - check: Find the name of the service's host config.
+        command: ziti edge list service configs {.service}
+        expect: one of type host.v1 or host.v2.
+      - repair: Export that config.
+        command: ziti edge show config {.config|the config name} > host.json
+      - repair: >-
+          Undo the edit in host.json, or correct the addresses, ports and protocols that it allows or dials. Then
+          apply the file.
+        command: ziti edge update config {.config|the config name} -f host.json
+        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
     samples:
       match:
         - '(77)[      900.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:483 new_ziti_host() changing host for service[billing] with host.v1 = {"address":"10.1.1.5","port":5432,"protocol":"tcp"}'
@@ -290,13 +305,27 @@ diagnoses:
       identity, a tunneler cannot dial or host services.
     remedy:
       - check: Check that the identity file is complete, and that the tunneler's user can read it.
-        command: sudo ls -l {wait.file|the identity file}
+        command: sudo --user=ziti jq .ztAPI {wait.file|the identity file}
+        expect: the controller's URL. A parse error or no output means that the file is damaged.
         run-on: '{node}'
-      - repair: If it is damaged, restore it from a backup, or enroll the identity again.
+      - case: permission is denied
+        repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
+        command: sudo chown ziti:ziti "${IDENTITY_FILE:?the path of the identity file}"
+        run-on: '{node}'
+        risky: true
+      - case: the file is damaged and has a `.bak` copy or another backup
+        repair: Restore that copy.
+      - case: it is damaged and has no backup
+        recipe: recipe-enroll-identity
+        with: {host: '{node}'}
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'
         warning: restarting drops the connections of the tunneler's other identities.
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: '{node}'
     confirm:
       - command: sudo ls -l {wait.file|the identity file}
         expect: a file that is empty, much smaller than 5 kB or unreadable for the tunneler's user

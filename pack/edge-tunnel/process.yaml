@@ -39,6 +39,10 @@ signatures:
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any
+      - confirm: Confirm that the tunneler stays up.
+        command: '@tunneler tunnel_status'
+        expect: its status, with a list of identities.
+        run-on: the client
 
   - id: tunneler-no-control-socket
     title: Tunneler cannot open its IPC socket
@@ -173,19 +177,27 @@ signatures:
     steps:
       - check: Check the service's environment.
         command: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
+        expect: '`HTTP_PROXY` or `http_proxy`, or a file that sets it.'
         run-on: the client (Linux package)
-      - repair: >-
-          If you need a proxy, set the variable or `--proxy` to `http://<host>:<port>`. The proxy must allow CONNECT to
-          the controller and router ports.
+      - case: you need a proxy
+        repair: >-
+          Set the variable or `--proxy` to `http://<host>:<port>`. The proxy must allow CONNECT to the controller and
+          router ports.
         run-on: the client
-      - repair: >-
-          If you need no proxy, add `UnsetEnvironment=HTTP_PROXY http_proxy` under `[Service]`. An empty value still
-          counts as a proxy.
+      - case: you need no proxy
+        repair: Unset the variables. An empty value still counts as a proxy.
         command: sudo systemctl edit ziti-edge-tunnel
+        write: |
+          [Service]
+          UnsetEnvironment=HTTP_PROXY http_proxy
         run-on: the client (Linux package)
       - repair: Start the tunneler.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
+      - confirm: Confirm that the tunneler stays up.
+        command: '@tunneler tunnel_status'
+        expect: its status, with a list of identities.
+        run-on: the client
 
   - id: tunneler-settings-restored-after-update
     title: Windows upgrade moved the tunneler's identity files
@@ -227,6 +239,10 @@ signatures:
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: this drops all connections through the tunneler, for every identity.
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     see-also: >-
       The related bug openziti/ziti-tunnel-sdk-c#1392, which lost settings after such an update, is fixed in 1.18.7.
 
@@ -344,21 +360,24 @@ signatures:
         warning: >-
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
           after the JWT.
-      - repair: >-
-          If the identity still needs enrolling and its JWT was rejected, create a new one, and enroll with it within
-          30 minutes.
+      - case: the identity already has a working `.json` file there
+        repair: Keep that file; the JWT is no longer needed.
+      - case: the controller was only unreachable
+        repair: Enroll with the same JWT (`ziti-edge-tunnel add`) once it responds.
+      - case: otherwise
+        repair: Issue a new JWT, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new JWT. If the controller was only unreachable, copy the old one to new.jwt instead.
+        expect: >-
+          no error. After `ENROLLMENT_EXISTS`, remove the identity's old enrollment with `ziti edge delete
+          enrollment`, which invalidates its JWT, and retry.
+      - case: otherwise
+        repair: Copy new.jwt to the current directory, and enroll with it.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-      - check: If creating the JWT returns `ENROLLMENT_EXISTS`, find the identity's unused enrollment.
-        command: ziti edge list enrollments 'true limit none'
-      - repair: If there is one, delete it and create the JWT again.
-        command: ziti edge delete enrollment {.id|the enrollment ID}
-        warning: >-
-          deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
-          used.
-        risky: true
+        run-on: the client
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     see-also: The preceding `enroll` output gives the reason.
 
   - id: tunneler-container-without-identity
@@ -386,22 +405,28 @@ signatures:
       - {id: not-attempted, if: {text: [zero identities found, need directory]}}
       - {id: attempted, if: {text: [failed to enroll with token]}}
     steps:
-      - repair: If `enroll` logged a connection or file error, fix it and retry with the same JWT.
-        for: not not-attempted
       - check: Check the container's volume mounts.
         command: docker inspect {.container}
+        expect: a volume at /ziti-edge-tunnel under `Mounts`. If the identity's volume is missing, mount it there.
         run-on: the container host
-      - repair: If the volume holds only a JWT, set `ZITI_IDENTITY_BASENAME` to its file name without `.jwt`.
+      - case: '`enroll` logged a connection or file error'
+        repair: Fix it and retry with the same JWT.
+        for: not not-attempted
+      - case: the volume holds only a JWT
+        repair: Set `ZITI_IDENTITY_BASENAME` to its file name without `.jwt`.
         for: not attempted
-      - repair: If the old container still exists, copy its identity out.
+      - case: the old container still exists
+        repair: Copy its identity out.
         command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
         run-on: the container host
         warning: do not remove the old container first; it may hold the only copy of the identity.
-      - repair: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
-      - repair: >-
-          If the identity is lost or its JWT was rejected, create a new enrollment JWT, which is valid for 30 minutes.
+      - case: the old container still exists
+        repair: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
+      - case: the identity is lost or its JWT was rejected
+        repair: Create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Start the container with a volume and the JWT, in addition to its usual options.
+      - case: the identity is lost or its JWT was rejected
+        repair: Start the container with a volume and the JWT, in addition to its usual options.
         command: docker run -v {.volume}:/ziti-edge-tunnel -e ZITI_ENROLL_TOKEN="$(cat new.jwt)" {.image}
         run-on: the container host
         warning: without a volume, the new identity is lost when the container is removed.

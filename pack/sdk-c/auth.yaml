@@ -37,18 +37,19 @@ signatures:
         for: peer-error-unknown
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - repair: If the identity was disabled by mistake, enable it; the client re-authenticates automatically.
+        expect: one identity, with `disabled` false.
+      - case: the identity was disabled by mistake
+        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
         risky: true
-      - repair: >-
-          If its certificate has expired or is not on record, issue a new enrollment token, valid for 30 minutes. If
-          many identities failed at once, first rule out a database rollback.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: not ext-jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - case: the identity was deleted by mistake
+        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: many identities failed at once
+        check: Rule out a database rollback or a changed auth policy before you enroll any again.
+      - case: its certificate has expired or is not on record
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
         for: not ext-jwt
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
@@ -141,36 +142,35 @@ signatures:
         for: configuration-invalid
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: [not external-provider or controller-answered, connect-fails]
       - investigate: Find the reason in the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
+        expect: a rejection, for example of an expired or unknown certificate, or a request for MFA.
         run-on: the controller's host
         for: [not external-provider or controller-down or controller-unavailable, peer-error-unknown]
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
+        expect: one identity, with `disabled` false.
         for: not external-provider or controller-down or controller-unavailable
-      - repair: >-
-          If the identity was disabled by mistake, enable it with `POST identities/<id>/enable` on the management API.
-          If it was deleted by mistake, recreate it with its role attributes.
+      - case: the identity was disabled by mistake
+        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
         for: not external-provider or controller-down or controller-unavailable
         risky: true
-      - repair: If the controller is reachable and the client does not recover, restart the client.
+      - case: the identity was deleted by mistake
+        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        for: not external-provider or controller-down or controller-unavailable
+        risky: true
+      - case: its certificate has expired or is not on record
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
+        for: not external-provider or controller-down or controller-unavailable
+      - case: the controller is reachable and the client does not recover
+        repair: Restart the client, and complete any MFA or browser login.
         warning: restarting drops the connections of all of its identities.
         for: not external-provider or invalid-auth
-      - check: Check whether the identity needs MFA or a browser login.
-        command: '@tunneler tunnel_status'
-        run-on: the client (with sudo on Linux)
-        for: not external-provider or controller-down or controller-unavailable
-      - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: not external-provider or controller-down or controller-unavailable
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-        for: not external-provider or controller-down or controller-unavailable
     see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
@@ -225,12 +225,24 @@ signatures:
     steps:
       - repair: Wait a minute for `{quote:client-connected}`, which confirms recovery.
         for: just-began
-      - check: If the client does not recover, check that the controller is reachable.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
-        run-on: the client
-        for: connect-fails
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
+        expect: one identity, with `disabled` false.
+      - case: the identity was disabled by mistake
+        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
+        risky: true
+      - case: the identity was deleted by mistake
+        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: the controller does not respond
+        repair: Start the controller, or restore the path to it.
+        for: connect-fails
+      - case: the identity is valid and the errors persist
+        repair: Restart the tunneler so that it re-authenticates.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client
+        warning: restarting drops the connections of every identity on this tunneler.
 
   - id: client-stuck-without-login
     title: Client has no API session
@@ -254,15 +266,22 @@ signatures:
     steps:
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
         run-on: the client
-      - check: Check whether the identity is waiting for MFA or a browser login, and complete it.
-        command: '@tunneler tunnel_status'
-        run-on: the client (with sudo on Linux)
-      - repair: If the controller responds and no login is pending, restart the tunneler.
+      - case: the controller does not respond
+        repair: Start it, or restore the path to it.
+      - case: the client is prompting for an MFA code or a browser login
+        repair: Complete the login.
+      - case: otherwise
+        repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
       - prevent: If this recurs, upgrade the tunneler.
+        run-on: the client
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
         run-on: the client
     see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.18.5 fixed stuck
@@ -416,9 +435,17 @@ signatures:
     causes:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
+      - check: Find the name of the external JWT signer.
+        command: '@tunneler tunnel_status'
+        expect: the name, under the identity's `ExtAuthProviders`.
+        run-on: the client
       - repair: Log in from the desktop client, or open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {.file,identity-file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
 
   - id: client-browser-login-failed
     title: External OIDC login failed
@@ -480,11 +507,11 @@ signatures:
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
         for: not no-token
-      - check: Compare the signer's issuer, audience and claims property with the token.
-        command: ziti edge list ext-jwt-signers -j
-        for: not no-token
-      - check: Compare the identity's external ID with the token's user claim.
-        command: ziti edge list identities 'name="{.identity}"' -j
+      - check: Compare the signer and the identity with the token.
+        command: |-
+          ziti edge list ext-jwt-signers -j
+          ziti edge list identities 'name="{.identity}"' -j
+        expect: the token's issuer and audience, and an `externalId` equal to the claim that `claimsProperty` names.
         for: not no-token
       - repair: >-
           Correct the identity's external ID or the provider's settings. Change the signer only if all its users fail.
@@ -547,8 +574,10 @@ signatures:
         for: signer-with-id
       - check: Look up the signer's `externalAuthUrl` and `clientId`.
         command: ziti edge list ext-jwt-signers -j
+        expect: the provider's issuer URL, without a path such as `/authorize`, and a client ID.
       - check: Check that this URL serves a discovery document to the client.
         command: '@curl https://{.provider}/.well-known/openid-configuration'
+        expect: JSON with an `authorization_endpoint`. A 404 or a web page means that the URL is wrong.
         run-on: the client
         for: not no-url
       - repair: >-
@@ -558,6 +587,7 @@ signatures:
         warning: >-
           this affects every user of the signer; a wrong value locks them out. In 2.x, the update clears the signer's
           tags.
+      - confirm: Log in again, and confirm that the provider's login page opens.
 
   - id: client-signers-not-listed
     title: Client could not list the external JWT signers
@@ -605,13 +635,25 @@ signatures:
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
       - cause: The controller does not serve OIDC under this hostname; see `oidc-name-not-served`.
         check: repeat the request with another of the controller's hostnames.
+      - {id: no-response, if: {text: [timed out, connection refused, unknown node or service, temporary failure, unreachable]}}
     steps:
-      - check: Request the OIDC discovery document, which should return 200.
-        command: '@curl -ski https://{.host}:{.port}/oidc/.well-known/openid-configuration | head -1'
+      - check: Request the OIDC discovery document.
+        command: '@curl -ksSi -m 10 https://{.host}:{.port}/oidc/.well-known/openid-configuration'
+        expect: status 200. Otherwise, the output shows whether DNS, the connection or the request failed.
         run-on: the client
-      - repair: >-
-          If it does not, allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener
-          under `web` is wrong, correct it and restart the controllers one at a time.
+      - case: the hostname does not resolve
+        repair: Restore its DNS record, or fix the client's resolver.
+        for: dns-fails
+      - case: the connection times out or is refused
+        repair: Start the controller, or make that port reachable from the client.
+        for: connect-fails
+      - case: a proxy returns an error
+        repair: Allow `/oidc` through the proxy.
+        for: not no-response
+        risky: true
+      - case: the address is wrong
+        repair: >-
+          Correct the `address` of the `edge-oidc` listener under `web`, and restart the controllers one at a time.
         run-on: the controller's host
         warning: the controller does not start unless `edge.api.address` matches an address of the client API.
         risky: true

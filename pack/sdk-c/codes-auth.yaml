@@ -27,18 +27,18 @@ signatures:
         run-on: the controller's host
       - check: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - repair: >-
-          If it was disabled by mistake, enable it with `POST identities/<id>/enable` on the management API;
-          re-enrollment is not needed.
+        expect: one identity, with `disabled` false.
+      - case: it was disabled by mistake
+        repair: Enable it with `POST identities/<id>/enable` on the management API; re-enrollment is not needed.
         warning: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
         risky: true
-      - repair: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - case: the identity was deleted by mistake
+        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: its certificate has expired or is not on record
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
 
   - id: sdk-code-not-authorized
     title: Client has no valid API session (ZITI_NOT_AUTHORIZED)
@@ -191,13 +191,20 @@ signatures:
     steps:
       - check: Check whether the identity needs an MFA code or a browser login.
         command: '@tunneler tunnel_status'
+        expect: '`MfaNeeded` or `NeedsExtAuth` set to true.'
         run-on: the client (with sudo on Linux)
-      - repair: If it needs MFA, submit a code.
+      - case: it needs MFA
+        repair: Submit a code.
         command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code}'
         run-on: the client (with sudo on Linux)
-      - repair: If it needs a browser login, open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
+      - case: it needs a browser login
+        repair: Open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the client (with sudo on Linux)
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
 
   - id: sdk-code-invalid-authenticator-type
     title: Controller cannot renew this type of authenticator
@@ -292,16 +299,17 @@ signatures:
     steps:
       - check: Check that the CA is registered, verified and enabled for enrollment.
         command: ziti edge list cas
-      - repair: >-
-          If you enroll without a one-time token and the CA is not listed or lacks the `A` flag, register it or enable
-          its automatic enrollment.
-        warning: anyone with a certificate from that CA can then create an identity.
-        risky: true
-      - repair: If the CA is unverified, verify it with its certificate and key.
+      - case: the CA is unverified
+        repair: Verify it with its certificate and key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
         run-on: the host that holds that CA's key
         warning: do not copy the CA's private key to another host to do this.
-      - repair: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
+      - case: you enroll without a one-time token and the CA is not listed or lacks the `A` flag
+        repair: Register it or enable its automatic enrollment.
+        warning: anyone with a certificate from that CA can then create an identity.
+        risky: true
+      - case: a proxy or load balancer terminates TLS
+        repair: Switch it to TLS passthrough.
 
   - id: sdk-code-missing-cert-claim
     title: Client certificate is missing the externalId claim
@@ -378,19 +386,23 @@ signatures:
       - cause: The auth policy for new identities does not allow this authentication method.
         check: look up the signer's `Enroll AuthPolicy` in `ziti edge list auth-policies`.
     steps:
-      - repair: Create an identity and enroll with its token instead.
-        command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
       - check: Check whether the signer allows enrollment.
         command: ziti edge list ext-jwt-signers -j
-      - repair: >-
-          If all of the provider's users should get identities, enable enrollment on the signer. Use
-          `--enroll-to-token` instead for clients that enroll without a certificate.
+        expect: '`enrollToCertEnabled` or `enrollToTokenEnabled` set to true.'
+      - case: enrollment is already enabled
+        repair: Set the signer's `--enroll-auth-policy` to one that allows the method.
+      - case: all of the provider's users should get identities
+        repair: >-
+          Enable enrollment on the signer. Use `--enroll-to-token` instead for clients that enroll without a
+          certificate.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --enroll-to-cert
         warning: >-
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
           approval first. In 2.x, the update clears the signer's tags.
         risky: true
-      - repair: If enrollment is already enabled, set the signer's `--enroll-auth-policy` to one that allows the method.
+      - case: otherwise
+        repair: Create an identity and enroll with its token instead.
+        command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
   - id: sdk-code-api-session-invalid
     title: Edge router rejected a refreshed API session

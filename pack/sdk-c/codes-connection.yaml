@@ -51,19 +51,28 @@ signatures:
     steps:
       - check: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
-      - repair: >-
-          If no router is allowed, add one to the identity's edge router policy or the service's service edge router
-          policy.
-        command: ziti edge list edge-router-policies 'true limit none'; ziti edge list service-edge-router-policies 'true limit none'
-        warning: >-
-          widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
-          revokes access for others. Create another policy instead.
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - repair: If an allowed router is down and was not stopped on purpose, start it.
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {.service}-routers \
+            --service-roles @{.service} --edge-router-roles @{.router|the name of an edge router}
+        risky: true
+      - case: an allowed router is down and was not stopped on purpose
+        repair: Start it.
         command: '@start ziti-router'
         run-on: the router's host
         for: [router-offline, stopped]
+      - confirm: Confirm that the policies allow the connection.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: OKAY. Otherwise, add what it still reports as missing.
 
   - id: sdk-code-service-unavailable
     title: Service is not available to the identity

@@ -20,17 +20,17 @@ signatures:
     steps:
       - check: Check that the file exists and who owns it.
         command: sudo ls -l {.file|the full path of the identity file}
+        expect: a file that the tunneler's user can read.
         run-on: the client
-      - repair: If the file was moved or is unreadable, correct the path or its permissions.
+      - case: the file was moved or is unreadable
+        repair: Correct the path or its permissions.
         run-on: the client
-      - repair: >-
-          If it was deleted, restore it from a backup such as `<file>.bak`; the private key is stored nowhere else.
+      - case: it was deleted and you have a backup, such as its `.bak` copy
+        repair: Restore the backup.
         run-on: the client
-      - repair: If there is no backup, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
+      - case: otherwise
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
     see-also: '`ziti_service_get_config` returns the same code if a service has no config of the requested type.'
 
   - id: sdk-code-jwt-not-found
@@ -67,21 +67,18 @@ signatures:
     steps:
       - check: Look for an identity file from an earlier attempt, and use it if it exists.
         command: sudo ls -l /opt/openziti/etc/identities
+        expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
-      - repair: If there is none, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
       - check: Check that the identity exists and whether it has a pending enrollment.
         command: ziti edge list enrollments 'true limit none'; ziti edge list identities 'name="{.identity}"'
-      - repair: If a pending enrollment blocks a new token with `ENROLLMENT_EXISTS`, delete it.
+        expect: the identity, and no enrollment for it.
+      - repair: If it has a pending enrollment, which would block a new token, delete that.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
         risky: true
+      - recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
 
   - id: sdk-code-jwt-invalid-format
     title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)
@@ -95,9 +92,8 @@ signatures:
     causes:
       - cause: The download was incomplete, or the path names a different file.
     steps:
-      - repair: >-
-          Download or copy the enrollment token again, and enroll with that file. A JWT is one line containing two
-          dots.
+      - repair: Download or copy the enrollment token again. A JWT is one line containing two dots.
+      - confirm: Repeat the enrollment with that file, and confirm that it writes an identity file.
 
   - id: sdk-code-pkcs7-asn1-parsing-failed
     title: Client cannot parse the controller's CA bundle
@@ -252,16 +248,17 @@ signatures:
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged
         run-on: the client
         warning: do not delete the file; it may hold the only copy of the private key.
-      - repair: If the file is damaged, restore the `.bak` copy that the tunneler makes when it updates the file.
-        command: 'sudo test -s {.file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; @start ziti-edge-tunnel'
+      - case: the file is damaged and has a `.bak` copy
+        repair: Restore that copy.
+        command: |-
+          sudo test -s {.file|the full path of the identity file}.bak &&
+          @stop ziti-edge-tunnel &&
+          sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file};
+          @start ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
-      - repair: If there is no usable copy, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - case: there is no usable copy
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}

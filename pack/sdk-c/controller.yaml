@@ -36,20 +36,26 @@ signatures:
     steps:
       - check: Check the issuer and dates of the certificate served at the controller's address.
         command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA as the issuer, and a future notAfter date.
         run-on: the client
         for: tls-fails
-      - repair: >-
-          If the certificate has expired, renew it: see `zlog rules show recipe-controller-certificate`. If a proxy or
-          antivirus product issued it, exempt the address from TLS inspection.
+      - case: the certificate has expired
+        repair: Renew it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         for: [tls-fails, not clock-wrong]
-      - repair: >-
-          If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
+      - case: a proxy or antivirus product issued it
+        repair: Exempt the address from TLS inspection.
+        for: [tls-fails, not clock-wrong]
+      - case: you are enrolling by URL
+        repair: Add the network's CA to the system trust store, or enroll with a JWT instead.
         run-on: the client
         warning: >-
           install only a CA that you received from the network administrator; the host will trust everything that it
           signs.
         for: [tls-fails, not clock-wrong]
-      - check: Check the client's clock, and correct it if it is wrong.
+      - case: the certificate is valid
+        check: Check the client's clock, and correct it if it is wrong.
         command: '@show-clock'
         run-on: the client
         for: clock-wrong
@@ -97,15 +103,18 @@ signatures:
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
         for: unknown-system-error
         risky: true
-      - repair: If the controller is stopped, start it.
+      - check: Test the controller's API.
+        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
+        run-on: the client
+        for: not lookup-failed
+      - case: the controller is stopped
+        repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
         for: [not lookup-failed, connect-fails, stopped]
-      - check: Test the controller's API.
-        command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
-        run-on: the client
-        for: not lookup-failed
-      - repair: If the controller is running but the test fails, open its API port in the firewalls on the path.
+      - case: the controller is running but the test fails
+        repair: Open its API port in the firewalls on the path.
         for: [not lookup-failed, connect-fails]
         risky: true
     see-also: The controller logs either nothing or a TLS handshake error at the same time.
@@ -164,22 +173,23 @@ signatures:
     steps:
       - check: Check that a controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
         run-on: the client
-      - repair: If none is, restore the network or start the controller; the client retries automatically.
+      - case: the controller is stopped
+        repair: Start the controller; the client retries automatically.
         command: '@start ziti-controller'
         run-on: the controller's host
-      - repair: If the controller has moved, point its old DNS name at the new address and keep that name in its SANs.
-      - repair: If you cannot keep the old name, stop the tunneler to edit the identity file.
-        command: '@stop ziti-edge-tunnel'
+      - case: the controller has moved and you control its old DNS name
+        repair: Point that name at the new address, and keep it in the SANs.
+      - case: it has moved and the old name is lost
+        repair: >-
+          Stop the tunneler, and back up the identity file. Update `ztAPI` and `ztAPIs` in it, and start the tunneler.
         run-on: the client (Linux package)
-        warning: stopping the tunneler drops the connections of all of its identities.
-      - repair: Back up the identity file, then update the host and port in `ztAPI` and `ztAPIs`.
-        command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
-        run-on: the client (Linux package)
-        warning: keep the backup; the file holds the only copy of the private key.
-      - repair: Start the tunneler.
-        command: '@start ziti-edge-tunnel'
-        run-on: the client (Linux package)
+        warning: >-
+          stopping the tunneler drops its connections. Keep the backup; the file holds the only copy of the private
+          key.
+      - case: otherwise
+        repair: Restore the client's DNS or its network path to the controller.
 
   - id: client-controller-address-invalid
     title: Identity file has no valid controller URL
@@ -238,16 +248,23 @@ signatures:
     steps:
       - check: Check the issuer and dates of the server's certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA as the issuer, and a future notAfter date.
         run-on: the client
         for: [tls-fails, error-unknown]
-      - repair: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
+      - case: a proxy or antivirus product issued it
+        repair: Exempt the address from TLS inspection.
         for: [tls-fails, error-unknown]
-      - repair: If the server's own certificate has expired or is untrusted, reissue it from the network's CA.
+      - case: the server's own certificate has expired or is untrusted
+        repair: >-
+          Reissue it from the network's CA, with `zlog rules show recipe-controller-certificate` or
+          `recipe-enrol-router`.
         run-on: that controller or router
+        warning: keep the same CA and SANs, or peers will reject the new certificate.
         for: [tls-fails, error-unknown]
-      - check: If only some clients fail, check whether they were offline during a CA rotation.
-      - repair: If a client missed the rotation, re-enroll it.
         risky: true
+      - case: only clients that were offline during a CA rotation fail
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
     see-also: The server logs a matching handshake error at the same time.
 
   - id: client-ca-not-loaded
@@ -385,6 +402,7 @@ signatures:
     steps:
       - check: Check that the address returns the controller's version.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
         run-on: the client
       - repair: >-
           If another server responds, route the address directly to the controller, without a web proxy or captive

@@ -115,28 +115,39 @@ signatures:
         check: look for the logged service in `ziti edge list terminators`.
         if: {text: [for instanceId]}
     steps:
-      - check: List the service's terminators and their identities.
-        command: ziti edge list terminators 'service.name="{service}"'
-        for: no-terminator
-      - repair: If there are none, start the hosting tunneler or application.
+      - repair: >-
+          If the dialed host is stopped, start it. Otherwise, make `dialOptions.identity` in the intercept config
+          match `listenOptions.identity` or `bindUsingEdgeIdentity` in the host config.
+        warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+        for: for-instance-id
+      - check: Check who may host the service.
+        command: ziti edge policy-advisor services {service} -q
+        expect: 'OKAY and `Bind: Y` for the hosting identity.'
+        for: no-service-policy or no-router-policy or router-offline
+      - case: the hosting tunneler or application has stopped
+        repair: Start the process.
         command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler's host (ziti-edge-tunnel)
         for: stopped
-      - check: If the hosting tunneler is running, check that its identity has Bind permission.
-        command: ziti edge policy-advisor services {service} -q
-        for: no-service-policy or no-router-policy or router-offline
-      - repair: If the identity should host the service but lacks permission, create a Bind policy.
-        command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
+      - case: 'the hosting identity is missing or shows `Bind: N`'
+        repair: Create a Bind policy.
+        command: |-
+          ziti edge create service-policy {.policy} Bind \
+            --identity-roles '@{.host}' --service-roles '@{service}'
         warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
+        for: no-service-policy
         risky: true
-      - check: Check that the service has a host config, which tunnelers require.
-        command: ziti edge list service configs {service} -j
+      - case: a tunneler hosts it and `ziti edge list service configs` shows no host config
+        repair: Add a host config.
+        command: zlog rules show recipe-add-host-config
         for: no-host-config
-      - repair: >-
-          Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or
-          `bindUsingEdgeIdentity` in the host config.
-        warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
-        for: for-instance-id
+      - case: otherwise
+        investigate: Look for a bind or edge router error in the log.
+        command: '@log-last ziti-edge-tunnel 200'
+        run-on: the hosting tunneler's host
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list terminators 'service.name="{service}"'
+        expect: at least one row.
     see-also: >-
       The controller logs the same error in `responded with error`, with the `routerId`. On the hosting tunneler, look
       for `unable to host service` or `failed to get session for service`. The Go SDK and `ziti tunnel` wrap it in
@@ -159,15 +170,22 @@ signatures:
       - cause: The terminating router is down or has lost its control channel.
         check: run `ziti edge list edge-routers`.
     steps:
-      - check: Find the routers that terminate the service.
-        command: ziti edge list terminators 'service.name="{service}" or service="{service}"'
-      - check: Check which of those routers are offline.
-        command: ziti edge list edge-routers 'true limit none'
-      - repair: Start the router, or restore its connection to the controller.
+      - check: Find the routers that terminate the service, and their status.
+        command: |-
+          ziti edge list terminators 'service.name="{service}" or service="{service}"'
+          ziti edge list edge-routers 'limit none'
+        expect: ONLINE false for the routers in the first list.
+      - case: the router is stopped
+        repair: Start the router.
         command: '@start ziti-router'
         run-on: that router's host
         for: stopped
+      - case: the router is running
+        investigate: Find out why it has no control channel.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: that router's host
       - prevent: For redundancy, host the service through a second router.
+        for: resolved
     see-also: The controller logs the routers' disconnects shortly before.
 
   - id: client-dial-circuit-failed
@@ -208,6 +226,7 @@ signatures:
         for: not timeout-creating-routes
       - check: Test the backend server's address and port.
         command: '@test-port {.address} {.port}'
+        expect: a successful connection.
         run-on: the host of the hosting tunneler or router
         for: not timeout-creating-routes
       - repair: If that fails, start the backend server, or correct its address in the host config.
@@ -309,16 +328,20 @@ signatures:
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
       - cause: The API session expired, for example during sleep.
     steps:
-      - repair: Retry the connection.
-      - check: If it fails again, check that the identity still has access to the service.
+      - check: Retry the connection. If it fails again, check the identity's access.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: 'OKAY and `Dial: Y`. Otherwise, restore the policy that it reports as missing.'
         for: no-service-policy
-      - repair: If it has access, turn the identity off and on.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+      - case: the client is an SDK application rather than a tunneler
+        repair: Restart it.
+        run-on: the client
+      - case: otherwise
+        repair: Turn the identity off and on.
+        command: |-
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
-      - repair: If the client is an SDK application rather than a tunneler, restart it.
-        run-on: the client
     see-also: The controller logs `responded with error` with `invalid session`.
 
   - id: client-dial-no-edge-router
@@ -347,20 +370,33 @@ signatures:
     steps:
       - check: Check that the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
-      - repair: If they have no router in common, allow the identity to use an online router.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - repair: If the service is not allowed on that router either, allow it.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {service}-routers \
+            --service-roles @{service} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - repair: >-
-          If they have a router in common, make its advertised address reachable from the client. If it was just added
-          or replaced, turn the identity off and on.
-      - check: Look up the common router's advertised address.
+      - case: the common routers are offline
+        repair: Start an edge router that both may use.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: [router-offline, stopped]
+      - case: they have an online router in common
+        check: Look up that router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-      - check: Test that address, and fix DNS or the firewall if it is unreachable.
+        expect: a host and port under `supportedProtocols`.
+      - case: they have an online router in common
+        check: Test that address, and fix DNS or the firewall if it is unreachable.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. If so, turn the identity off and on to refresh its list of routers.
         run-on: the client
     see-also: >-
       `ziti dial failed: operation did not complete in time` follows. The routers log nothing because the client never
@@ -383,10 +419,27 @@ signatures:
     steps:
       - check: Check that the hosting identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
-      - repair: If they have none, start an allowed router or allow them an online one.
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - repair: If they have one, make its advertised address reachable from the hosting application.
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {.service}-routers \
+            --service-roles @{.service} --edge-router-roles @{.router|the name of an edge router}
+        risky: true
+      - case: the common routers are offline
+        repair: Start an edge router that both may use.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: [router-offline, stopped]
+      - case: they have an online router in common
+        repair: Make its advertised address reachable from the hosting application.
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:connect.c:345 connect_timeout() conn[0.1/Binding] bind timeout: no suitable edge router'
@@ -444,6 +497,7 @@ signatures:
     steps:
       - check: Check whether the identity is waiting for MFA or a browser login.
         command: '@tunneler tunnel_status'
+        expect: '`MfaNeeded` or `NeedsExtAuth` set to true. If so, complete that login.'
         run-on: the client (with sudo on Linux)
       - investigate: If no login was pending, read the preceding log lines to find out why authentication failed.
     see-also: '`ziti dial failed: invalid state` follows.'
@@ -516,9 +570,11 @@ signatures:
         for: unauthorized
       - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
         for: invalid-posture
-      - repair: If the service exists and the identity should have access, add it to a Dial policy.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - repair: If the service exists and the identity should have access, create a Dial policy.
+        command: |-
+          ziti edge create service-policy {.policy} Dial \
+            --identity-roles @{.identity} --service-roles @{service}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not-found
         risky: true
       - repair: Start the controller, or restore the client's connection to it.
@@ -528,13 +584,20 @@ signatures:
         for: [not no-edge-routers, no-service-policy or no-router-policy or router-offline]
       - check: Find out whether it is the identity or the service that has no router.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: [no-edge-routers, no-router-policy or router-offline]
-      - repair: If the identity has no router, allow it to use an online one.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         for: no-edge-routers
         risky: true
-      - repair: If the service is not allowed on the identity's routers, allow it on one of them.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {service}-routers \
+            --service-roles @{service} --edge-router-roles @{.router|the name of an edge router}
         for: no-edge-routers
         risky: true
     see-also: In C SDK 1.3.3 and later, `API request[/sessions] failed code[…]` precedes this error.
@@ -559,15 +622,26 @@ signatures:
     steps:
       - check: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
-      - repair: If the identity has no router, allow it to use an online one.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - repair: If the service is not allowed on the identity's routers, allow it on one of them.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {service}-routers \
+            --service-roles @{service} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - repair: If a common router is down, start it.
+      - case: the common routers are offline
+        repair: Start an edge router that both may use.
         command: '@start ziti-router'
-        run-on: that router's host
+        run-on: the router's host
         for: [router-offline, stopped]
+      - confirm: Confirm that the policies allow the connection.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: OKAY. Otherwise, add what it still reports as missing.
     see-also: '`ziti dial failed: ziti edge router is not available` follows.'

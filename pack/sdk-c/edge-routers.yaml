@@ -49,32 +49,36 @@ signatures:
     steps:
       - check: Check whether the router is online, and find its advertised address.
         command: ziti edge list edge-routers 'name="{router,er}"' -j
-      - repair: If the router is offline, start it.
-        run-on: '{router|the router''s host}'
-        for: [connect-fails, stopped, not loopback]
-      - check: Test the address from the client.
+        expect: >-
+          `isOnline` true, and an address under `supportedProtocols`. If it is meant only for other sites, ignore the
+          error.
+      - check: Test that address.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection.
         run-on: the client
         for: [connect-fails, not loopback]
-      - repair: >-
-          If the router is running but the test fails, fix DNS, open that port, or correct `advertise` in its edge
-          listener and restart it.
+      - case: the router is offline
+        repair: Start the router.
+        command: '@start ziti-router'
+        run-on: '{router|the router''s host}'
+        for: [connect-fails, stopped, not loopback]
+      - case: the router is running but the test fails
+        repair: Fix DNS, open that port, or correct `advertise` in its edge listener and restart it.
         run-on: "{router|the router's host}"
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         for: [connect-fails, not loopback]
         risky: true
-      - repair: If the router was replaced and the client keeps dialing the old one, restart the tunneler.
+      - case: the router was replaced and the client keeps dialing the old one
+        repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
-        for: connection-refused
-      - repair: >-
-          If the router advertises a loopback address, set `advertise` in its edge listener to one that clients can
-          reach, and restart it.
+        for: not loopback
+      - case: the router advertises a loopback address
+        repair: Set `advertise` in its edge listener to one that clients can reach, and restart it.
         run-on: "{router|the router's host}"
         warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
         for: loopback
-      - repair: Ignore the error if that address is meant only for other sites.
     see-also: >-
       A deleted router stays in the client's list until the next refresh, 10 seconds by default in the tunneler.
 
@@ -135,15 +139,23 @@ signatures:
     steps:
       - investigate: Find the reason in the router's log.
         command: '@log-recent ziti-router 1h'
+        expect: >-
+          a shutdown or a rejected token at that time. If there is neither, the connection was dropped on the path.
         run-on: '{router|that router''s host}'
         for: peer-error-unknown
-      - check: If the router rejects tokens as expired, check its clock, and correct it.
-        command: '@show-clock'
-        run-on: '{router|that router''s host}'
-      - repair: If the router is stopped, start it.
+      - case: the router is stopped
+        repair: Start the router.
+        command: '@start ziti-router'
         run-on: "{router|that router's host}"
         for: stopped
-      - check: If the router logged nothing, or the client lost several routers, check the client's own network path.
+      - case: the router rejects tokens as expired
+        check: Check its clock, and correct it.
+        command: '@show-clock'
+        run-on: '{router|that router''s host}'
+      - case: the disconnects come at regular intervals
+        repair: Raise the connection timeout of the load balancer or firewall in front of the router.
+      - case: otherwise
+        check: 'Check the client''s own network path: its Wi-Fi, VPN or uplink.'
 
   - id: client-edge-router-hung-up
     title: Edge router connection closed before the hello response
@@ -196,14 +208,21 @@ signatures:
     steps:
       - check: Check that the router is online and whether other routers accept the client.
         command: ziti edge list edge-routers 'name="{router}"'
-      - check: If only this router rejects it, look for control channel errors in the router's log.
+        expect: ONLINE true.
+      - case: only this router rejects it
+        check: Look for control channel errors in the router's log.
         command: '@log-recent ziti-router 1h'
         run-on: that router's host
-      - repair: If every router rejects it, turn the identity off and on to re-authenticate.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+      - case: the router reports an expired or invalid client certificate
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
+      - case: every router rejects it
+        repair: Turn the identity off and on to re-authenticate.
+        command: |-
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
-      - repair: If the router reports an expired or invalid client certificate after that, enroll the identity again.
     see-also: >-
       Often the client logs no error, only repeated `{quote:edge-connected}` and `channel disconnected` in the
       same second. The router logs `no api session found for token` or `invalid client certificate for api session`.

@@ -24,18 +24,25 @@ signatures:
     steps:
       - check: Check which certificate is served at the controller's address.
         command: '@inspect-certificate {.host} {.port}'
+        expect: your network's own CA as the issuer.
         run-on: the client
-      - repair: >-
-          If it is not from the network's own CA, pass TLS through to the controller, and use a different hostname for
-          any public certificate in `alt_server_certs`. If it is the right one, upgrade the client.
-      - repair: >-
-          If the controller's certificate or address changed, issue a new token with `ziti edge create enrollment
-          ott`, after deleting the old enrollment.
+      - case: the certificate is the controller's public one from `alt_server_certs`
+        repair: Give it a different hostname from the one in `edge.api.address`.
+      - case: a proxy or load balancer presents the certificate
+        repair: Pass TLS through to the controller.
+      - case: the controller's certificate or address changed
+        repair: Delete the old enrollment, which `ziti edge list enrollments` shows, and issue a new token.
+        command: |-
+          ziti edge delete enrollment {.id|the enrollment ID} &&
+          ziti edge create enrollment ott {.identity} -o new.jwt
         warning: >-
           deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
           about to use it.
-      - prevent: If the controllers form an HA cluster and the client's C SDK is older than 1.3.5, upgrade the client.
+        risky: true
+      - case: otherwise
+        repair: Upgrade the client. An HA cluster needs C SDK 1.3.5 or later.
         run-on: the client
+      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
     see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 
   - id: enroll-controller-unreachable
@@ -62,12 +69,15 @@ signatures:
     steps:
       - check: Test the controller URL from the token.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
         run-on: the client
-      - repair: >-
-          If the name does not resolve, fix DNS or add a hosts entry. If the connection fails, start the controller or
-          open its port.
+      - case: the name does not resolve
+        repair: Fix DNS, or add a hosts entry on the client.
+      - case: the connection fails
+        repair: Start the controller, or open its port.
         risky: true
       - repair: Enroll again with the same token.
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: enroll-refused
     title: Client enrollment failed
@@ -123,18 +133,19 @@ signatures:
         risky: true
       - repair: Issue a separate key and certificate for this device, and enroll with them.
         for: cert-in-use
-      - repair: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
-      - check: If that returns `ENROLLMENT_EXISTS`, find the identity's old enrollment.
+      - check: Look for an old enrollment of the identity, which would block a new token.
         command: ziti edge list enrollments 'true limit none'
+        expect: none if the token was used, or one if it expired or was replaced.
         for: [not cert-in-use or missing-cert-claim or failed-validation, any]
-      - repair: If there is one, delete it and issue the token again.
+      - repair: If there is one, delete it.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
-        for: not cert-in-use or missing-cert-claim or failed-validation
+        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
         risky: true
+      - repair: If the token is used or expired, issue a new one, valid for 30 minutes, and enroll with it.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        for: [not cert-in-use or missing-cert-claim or failed-validation, any]
 
   - id: enroll-input-unusable
     symptom: true

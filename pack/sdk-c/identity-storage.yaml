@@ -155,11 +155,14 @@ signatures:
         command: pkcs11-tool --module {.module|the PKCS11 driver library} --login --list-objects
         run-on: the client
         warning: repeated attempts with a wrong PIN can lock the token.
-      - repair: If the key is no longer on the token, re-enroll the device with a new enrollment token.
+      - case: the key is there
+        repair: Correct the `pkcs11://` URI in the identity file or the `--key` option.
+        warning: a wrong PIN in the URI can lock the token, because every start retries it.
+      - case: the key is no longer on the token
+        repair: Re-enroll the device with a new enrollment token.
+        command: zlog rules show recipe-enroll-identity
         run-on: the client
         risky: true
-      - repair: If the key is there, correct the `pkcs11://` URI in the identity file or the `--key` option.
-        warning: a wrong PIN in the URI can lock the token, because every start retries it.
 
   - id: client-address-of-no-service
     same-as: client-address-without-service
@@ -263,20 +266,22 @@ signatures:
       - cause: The device's domain is not on the allowed list.
         if: {text: [the values were not equal]}
     steps:
+      - repair: Enter a new MFA code. If there is no prompt, turn the identity off and on.
+        run-on: the client
+        for: mfa-never-been
       - check: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks 'true limit none'
-      - repair: If the device should be allowed, add its reported value (`given`) to the posture check.
+      - case: the device should be allowed
+        repair: Add its reported value (`given`) to the posture check.
         warning: >-
           this admits every device that reports the same value. The CLI replaces the whole list, so repeat the
           existing values, or other devices lose access.
         for: not mfa-never-been
         risky: true
-      - repair: >-
+      - case: otherwise
+        repair: >-
           Bring the device into compliance, for example by starting the required process or updating the operating
           system.
-      - repair: Enter a new MFA code. If there is no prompt, turn the identity off and on.
-        run-on: the client
-        for: mfa-never-been
 
   - id: client-second-factor-not-asked
     title: MFA code was submitted with no authentication in progress

@@ -54,40 +54,72 @@ signatures:
         for: ca-reference
       - repair: Correct the path given to `--identity`, or enroll the identity to that path.
         for: [no-such-file, not was-removed]
-      - repair: If you still need the identity, restore its file from a backup or enroll it again.
+      - repair: >-
+          If you still need the identity, restore its file from a backup, or see `zlog rules show
+          recipe-enroll-identity`.
         for: [no-such-file, was-removed]
-      - repair: Restore the identity file from its `.bak` copy, or enroll the identity again.
-        warning: back up the current file first; it may hold the only copy of the private key.
+      - case: the identity file has a `.bak` copy or another backup
+        repair: Restore it, and restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client
+        warning: >-
+          back up the current file first; it may hold the only copy of the private key. Restarting drops all
+          connections.
+        for: set-own-cert
+      - case: otherwise
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
         for: set-own-cert
       - repair: >-
           Enroll the identity again on this host, as the user that runs the tunneler. A keychain key cannot be copied.
+        command: zlog rules show recipe-enroll-identity
         for: keychain
       - check: Check the identity file's owner, permissions and size.
         command: sudo ls -l /opt/openziti/etc/identities
+        expect: a file of several kilobytes that the user `ziti` can read, and possibly a `.bak` copy.
         run-on: the client (Linux package)
-      - repair: If the owner or permissions are wrong, correct them.
-        command: sudo chown ziti:ziti {file|the full path of the identity file} && sudo chmod 0660 {file|the full path of the identity file}
+        for: not set-own-cert
+      - case: the owner or permissions are wrong
+        repair: Correct them.
+        command: |-
+          sudo chown ziti:ziti {file|the full path of the identity file} &&
+          sudo chmod 0660 {file|the full path of the identity file}
         run-on: the client (Linux package)
         warning: do not delete the file; it may hold the only copy of the private key.
+        for: not set-own-cert
         risky: true
-      - repair: Restart the tunneler to reload the file.
+      - case: the owner or permissions are wrong
+        repair: Restart the tunneler to reload the file.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
-        for: [not no-such-file, any]
-      - repair: If the file is corrupt, restore its `.bak` copy.
-        command: 'sudo test -s {file|the full path of the identity file}.bak && @stop ziti-edge-tunnel && sudo cp -pn {file|the full path of the identity file} {file|the full path of the identity file}.damaged && sudo cp -p {file|the full path of the identity file}.bak {file|the full path of the identity file}; @start ziti-edge-tunnel'
+        for: not set-own-cert
+      - case: the file is corrupt and has a `.bak` copy
+        repair: Restore that copy.
+        command: |-
+          sudo test -s {file|the full path of the identity file}.bak &&
+          @stop ziti-edge-tunnel &&
+          sudo cp -pn {file|the full path of the identity file} {file|the full path of the identity file}.damaged &&
+          sudo cp -p {file|the full path of the identity file}.bak {file|the full path of the identity file};
+          @start ziti-edge-tunnel
         run-on: the client (Linux package)
         warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
-      - repair: If the file cannot be recovered, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+        for: not set-own-cert
+      - case: otherwise
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
+        for: not set-own-cert
+      - repair: Restart the tunneler to reload the file.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
+        for: ca-reference
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     samples:
       match:
         - '(77)[        0.020]   ERROR ziti-sdk:ziti.c:563 ziti_start_internal() ztx[1] failed to create channel TLS context: configuration is invalid'
@@ -131,24 +163,18 @@ signatures:
         for: not-handling-ziti
       - repair: Fix the error at the end of the message. The controller logs only unexpected errors, not rejections.
         for: not not-handling-ziti or not-parsed
-      - check: >-
-          Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
-          policy does.
-        command: ziti edge list auth-policies
-      - repair: If the certificate is still valid, turn the identity off and on to retry the renewal.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+      - case: the certificate is still valid
+        repair: Turn the identity off and on to retry the renewal.
+        command: |-
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: >-
           this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
           expired certificate, the identity may be locked out.
-      - repair: >-
-          If the certificate has expired and authentication fails, issue a new enrollment token, valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token, using a new identity file name.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - case: the certificate has expired and authentication fails
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
 
   - id: client-ca-bundle-not-updated
     title: Client could not update its CA bundle
@@ -214,25 +240,29 @@ signatures:
       - repair: If the identity file is missing or corrupt, restore its `.bak` copy.
         warning: back up the current file first; it may hold the only copy of the private key.
         for: not-parsed
-      - check: Find the identity's ID.
-        command: ziti edge list identities 'name="{.identity}"'
-      - check: Find the ID of the identity's authenticator.
-        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
-      - repair: Request another certificate renewal (controller and CLI 1.6.2 and later).
+      - case: the tunneler has not restarted since the error
+        repair: >-
+          Request another certificate renewal (controller and CLI 1.6.2 and later). `ziti edge list authenticators`
+          shows the ID.
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
-      - repair: Turn the identity off and on so that it renews and saves the certificate.
-        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+      - case: the tunneler has not restarted since the error
+        repair: Turn the identity off and on so that it renews and saves the certificate.
+        command: |-
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client (with sudo on Linux)
         warning: >-
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
-      - check: Before any restart, confirm that the identity file has a new modification time.
-        command: sudo ls -l {.file|the full path of the identity file}
-        run-on: the client (Linux package)
-      - repair: If a restart has already locked the identity out, issue a new token and enroll under a new file name.
+      - case: a restart has already locked the identity out
+        repair: Issue a new token and enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - confirm: Before any restart, confirm that the identity file was saved.
+        command: sudo ls -l {.file|the full path of the identity file}
+        expect: a new modification time.
+        run-on: the client (Linux package)
     see-also: >-
       The startup scripts warn about this with `not writable so it cannot be renewed` or `renewals and updates will
       NOT be preserved`.
@@ -372,9 +402,11 @@ signatures:
         risky: true
       - check: Check that the user running the client can access the key.
         run-on: the client
-      - repair: If it cannot, run the client as the user who enrolled it, or grant read access to the key file.
+      - case: it cannot
+        repair: Run the client as the user who enrolled it, or grant read access to the key file.
         risky: true
-      - repair: If the key is lost, re-enroll the device with a new token.
+      - case: the key is lost
+        repair: Re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
         risky: true
 

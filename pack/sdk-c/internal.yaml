@@ -255,11 +255,14 @@ signatures:
         for: no-controller-url
       - check: Check that the identity file is complete and that the files it references exist.
         command: ls -l {.file|the full path of the identity file}
+        expect: a file of several kilobytes, unless it only references other files.
         run-on: the client
-      - repair: Correct any wrong paths in the file, or restore it from its `.bak` copy, and load the identity again.
+      - case: a path in the file is wrong, or the file has a `.bak` copy
+        repair: Correct the path or restore the copy, and load the identity again.
         warning: keep a copy of the current file; it may hold the only copy of the private key.
-      - repair: If it cannot be recovered, issue a new token and enroll under a new file name.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - case: otherwise
+        recipe: recipe-enroll-identity
+        with: {identity: '{.identity}'}
 
   - id: client-refused-with-reason
     aliases: [client-dial-refused]

@@ -32,24 +32,28 @@ signatures:
     steps:
       - check: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
+        expect: '`requireTotp` true, which keeps an older client from enrolling in MFA.'
         for: unauthorized
-      - repair: >-
-          If it does and you cannot upgrade the client, note the current policy, assign one without MFA and have the
-          user enroll in MFA.
+      - case: you can upgrade the client
+        repair: Upgrade it; newer versions enroll in MFA during authentication.
+        run-on: the client
+        for: unauthorized
+      - case: you cannot upgrade it
+        repair: Note the current policy, assign one without MFA and have the user enroll in MFA.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
         warning: until you restore the policy, a certificate or password alone authenticates this identity.
         for: unauthorized
         risky: true
-      - repair: After the user has enrolled, restore the original policy.
+      - case: you cannot upgrade it
+        repair: Restore the original policy after the user has enrolled.
         command: ziti edge update identity {.identity} --auth-policy {.original|the original auth policy}
-        for: unauthorized
-      - repair: To avoid that workaround, upgrade the client; newer versions enroll in MFA during authentication.
-        run-on: the client
         for: unauthorized
       - check: Check that the identity is connected to the controller.
         command: '@tunneler tunnel_status'
         run-on: the client (with sudo on Linux)
+        for: not unauthorized
       - repair: Once it is connected, retry the MFA enrollment.
+        for: not unauthorized
     see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed
@@ -88,16 +92,30 @@ signatures:
         command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         for: enroll-event
-      - repair: Submit a code in the desktop client or with the CLI.
+      - case: the user has an authenticator app for this identity
+        repair: Submit a code in the desktop client or with the CLI.
         command: '@tunneler submit_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         for: not enroll-event
-      - repair: If the user has no authenticator app yet, enroll with `ziti-edge-tunnel enable_mfa` and `verify_mfa`.
+      - case: the user has not set one up
+        repair: Start MFA enrollment, and add the secret to an authenticator app.
+        command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
+        run-on: the client (with sudo on Linux)
         for: not enroll-event or already-enrolled
-      - check: Check whether the host runs unattended, so that no user can enter a code.
-      - repair: If it does, assign an auth policy without MFA and remove the identity's MFA enrollment.
+      - case: the user has not set one up
+        repair: Verify the enrollment with the app's first code.
+        command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
+        run-on: the client (with sudo on Linux)
+        for: not enroll-event or already-enrolled
+      - case: the host runs unattended
+        repair: Assign an auth policy without MFA, and remove the identity's MFA enrollment.
         warning: anyone who copies the identity file can then authenticate without a code.
+        for: [not enroll-event, any]
         risky: true
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:727 on_event() ztx[/ids/laptop.json] enrollment requested for an identity already enrolled in MFA; requesting a code instead'

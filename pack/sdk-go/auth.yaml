@@ -43,23 +43,37 @@ signatures:
     steps:
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the affected host
         for: [not invalid-auth, connect-fails]
-      - check: Check that the identity exists. If it is `disabled`, find out why before you enable it.
-        command: ziti edge list identities 'name="{.identity}"' -j
       - check: Check the certificate's expiry date.
         command: jq -r .id.cert {.file|the identity file} | sed 's/^pem://' | openssl x509 -noout -enddate
+        expect: a future date.
         run-on: the affected host
-      - repair: >-
-          If only this identity fails and its certificate has expired or is no longer on record, issue a new
-          enrollment token, valid for 30 minutes.
+      - check: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
+        expect: one identity, with `disabled` false.
+      - case: the identity was disabled by mistake
+        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
+        risky: true
+      - case: the identity was deleted by mistake
+        repair: Recreate it, and enroll with `ziti edge enroll new.jwt`.
+        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: only this identity fails and its certificate has expired or is no longer on record
+        repair: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
         warning: anyone with this token can enroll as the identity, so transfer it securely.
-      - repair: Enroll to a new identity file and start the client with it.
+      - case: only this identity fails and its certificate has expired or is no longer on record
+        repair: Enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
         run-on: the affected host
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - case: otherwise
+        check: Find the reason in the controller's log.
+        command: '@log-recent ziti-controller 10m'
+        run-on: the controller's host
     see-also: >-
       The controller logs the failure with the identity's name or certificate fingerprint. `ziti tunnel` names the
       file in a preceding `loading identity:` message.
@@ -94,23 +108,25 @@ signatures:
       - check: Request the OIDC discovery document, which should return 200.
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
         run-on: the affected host
-      - repair: If it returns 404 only for this hostname or port, point the client at the listener's `address`.
-      - repair: >-
-          If it returns 404, make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis`
-          under `web`, and restart the controllers one at a time.
+      - case: it returns 404 only for this hostname or port
+        repair: Point the client at the listener's `address`.
+      - case: it returns 404
+        repair: >-
+          Make any proxy forward `/oidc`, or add `- binding: edge-oidc` to the listener's `apis` under `web`, and
+          restart the controllers one at a time.
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
-      - repair: >-
-          If `redirectURIs` of `edge-oidc` does not allow the logged redirect URL, add it, and restart the controllers
-          one at a time.
+      - case: '`redirectURIs` of `edge-oidc` does not allow the logged redirect URL'
+        repair: >-
+          Add the logged redirect URL to `redirectURIs` of `edge-oidc`, and restart the controllers one at a time.
         run-on: each controller's host
         warning: >-
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`. Restarting a standalone controller interrupts authentication.
         for: status-400
-      - investigate: >-
-          If the request failed with a server error, find the reason in the log of the controller or its proxy.
+      - case: the request failed with a server error
+        investigate: Find the reason in the log of the controller or its proxy.
         for: not no-server-error
     see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
@@ -374,14 +390,29 @@ signatures:
     steps:
       - check: Find out whether the identity or the service is missing a router.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
-      - repair: >-
-          If no router is allowed, add one to an edge router policy of the identity and to a service edge router
-          policy of the service.
-        warning: >-
-          widening a policy gives more clients access to that router. On an AllOf policy, adding a role narrows it and
-          revokes access for others. Create another policy instead.
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {.service}-routers \
+            --service-roles @{.service} --edge-router-roles @{.router|the name of an edge router}
+        risky: true
+      - confirm: Confirm that the policies allow the connection.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: OKAY. Otherwise, add what it still reports as missing.
+      - investigate: Find the router policy that changed.
+        command: |-
+          ziti edge list edge-router-policies 'limit none' -j
+          ziti edge list service-edge-router-policies 'limit none' -j
+        expect: an `updatedAt` near the end of the incident. Otherwise, a role attribute changed.
+        for: resolved
     samples:
       match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE"}']
       no-match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE is not handled"}']

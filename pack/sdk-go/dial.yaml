@@ -176,18 +176,33 @@ signatures:
     steps:
       - check: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
-      - repair: >-
-          If they have none, start an allowed router or allow one in the edge router policies. If they have one, make
-          its advertised address reachable from the client.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - case: the identity has no routers
+        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        command: |-
+          ziti edge create edge-router-policy {.identity}-routers \
+            --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - check: Find the routers' addresses in `hostname` and `supportedProtocols`.
+      - case: the service has none of the identity's routers
+        repair: Create a service edge router policy.
+        command: |-
+          ziti edge create service-edge-router-policy {.service}-routers \
+            --service-roles @{.service} --edge-router-roles @{.router|the name of an edge router}
+        risky: true
+      - case: the common routers are offline
+        repair: Start an edge router that both may use.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: [router-offline, stopped]
+      - case: they have an online router in common
+        check: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
         for: not list-failed
-      - check: Test one of those addresses.
+      - case: they have an online router in common
+        check: Test one of those addresses.
         command: '@test-port {.router-address} {.port}'
+        expect: a successful connection. Otherwise, fix DNS, the firewall or the router's advertised address.
         run-on: the affected host
         for: [connect-fails, not list-failed]
     see-also: >-
@@ -255,18 +270,22 @@ signatures:
     steps:
       - check: Check that the router's address is reachable.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection.
         run-on: the affected host
         for: [connect-fails, not loopback]
-      - repair: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.
-        run-on: the router's host
-        for: [connect-fails, not loopback]
-        risky: true
-      - repair: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
+      - case: the address is wrong
+        repair: Correct the edge listener's `advertise` value and restart the router.
         run-on: the router's host
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to
           `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
-      - investigate: If the router was reachable, find out why it rejected the connection.
+      - case: it is unreachable
+        repair: Start the router, open the port in the firewall and publish it from the router's container, if any.
+        run-on: the router's host
+        for: [connect-fails, not loopback]
+        risky: true
+      - case: the router was reachable
+        investigate: Find out why it rejected the connection.
         command: '@log-recent ziti-router 1h'
         run-on: the router's host
     samples:
@@ -301,11 +320,13 @@ signatures:
     steps:
       - check: Look up the hostname, from inside the container if the tunneler runs in one.
         command: getent hosts {host|the hostname}
+        expect: no address while the fault lasts.
         run-on: the hosting tunneler's host
-      - check: Check the address in the service's host.v1 config.
+      - case: the name is misspelled or outdated
+        repair: Correct it in the service's host.v1 config, which this command shows.
         command: ziti edge list service configs {service} -j
-      - repair: >-
-          If the name is correct, give the hosting side a DNS server that knows it, or use an IP address in host.v1.
+      - case: the name is correct
+        repair: Give the hosting side a DNS server that knows it, or use an IP address in host.v1.
     samples:
       match:
         - '{"level":"error","msg":"unable to dial service ''wiki'' (dial failed: dial tcp: lookup wiki.lan on 10.0.0.2:53: no such host)"}'

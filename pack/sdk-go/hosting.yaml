@@ -42,14 +42,17 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
         for: no-service-policy
       - repair: If Bind permission was removed by mistake, restore it.
-        command: ziti edge create service-policy {.name|a name for the policy} Bind --identity-roles @{.identity} --service-roles '@{service}'
+        command: |-
+          ziti edge create service-policy {.name|a name for the policy} Bind \
+            --identity-roles @{.identity} --service-roles '@{service}'
         warning: the identity can then receive the service's traffic immediately, so confirm first that it should.
         risky: true
-      - check: Check that the service has a terminator again.
-        command: ziti edge list service terminators '{service}'
-      - repair: If it has none, restart the application.
+      - repair: If hosting does not resume within a minute, restart the application.
         run-on: the affected host
         warning: restarting drops the application's connections.
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators '{service}'
+        expect: at least one row.
     see-also: If no other identity hosts the service, dials fail with `has no terminators`.
 
   - id: go-host-session-invalid
@@ -143,10 +146,17 @@ signatures:
     steps:
       - check: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` in 1.x).
         command: ziti edge list services 'name="{.service}"'
-      - repair: If it was deleted, create the service or the share again, and restart the application.
+        expect: one row. A different ID from the logged one means that the service was recreated.
+      - case: it was deleted
+        repair: Create the service or the share again, and restart the application.
         warning: restarting drops the application's connections.
-      - check: 'If it exists, check that the identity has `Bind: Y`.'
+      - case: it was recreated
+        repair: Restart the application so that it binds the new ID.
+        warning: restarting drops the application's connections.
+      - case: otherwise
+        check: 'Check that the identity has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: '`Bind: Y`. Otherwise, restore its Bind policy.'
     samples:
       match:
         - '{"error":"NOT_FOUND: service with id s1 not found","level":"error","msg":"failed to create bind session for service 0xc000123456","time":"2026-04-02T08:00:00.000Z"}'

@@ -279,13 +279,14 @@ signatures:
     steps:
       - repair: Fix the error in the message, then authenticate again with a current code.
         for: handler-failed
-      - check: Check the identity's auth policy.
-        command: ziti edge list identities 'name="{.identity}"'
-      - repair: Create a separate identity for the application, with a certificate-only auth policy.
+      - case: the application is interactive
+        repair: Add an MFA prompt to it.
+      - case: otherwise
+        repair: Create a separate identity for the application, with a certificate-only auth policy.
         command: ziti edge create identity {.name|a name for the identity} --auth-policy {.policy} -o {.name|a name for the identity}.jwt
         warning: do not remove MFA from the policy that people use; all of them could then authenticate without it.
-      - repair: Give the new identity the role attributes that the application needs, and enroll it with that token.
-      - repair: If the application is interactive, add an MFA prompt to it.
+      - case: otherwise
+        repair: Give the new identity the role attributes that the application needs, and enroll it with that token.
 
   - id: go-posture-event-listener-failed
     title: Client cannot detect wake or unlock events
@@ -365,25 +366,30 @@ signatures:
         run-on: the affected host
         warning: do not share the output; it may contain a private key.
         for: [corrupt, not failed-scan-directory]
-      - repair: If the path or the permissions are wrong, correct them and start the application.
+      - case: the path or the permissions are wrong
+        repair: Correct them and start the application.
         run-on: the affected host
         for: not corrupt or failed-scan-directory
-      - repair: >-
-          If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
-        command: sudo mv {.corrupt-file|the corrupt identity file} {.other-folder|another directory}/
-        run-on: the affected host
-        warning: do not delete the file; it may hold the only copy of the private key.
-        for: [corrupt, not failed-scan-directory]
-      - repair: If the file is corrupt or lost, restore it from a backup.
+      - case: the file is corrupt or lost and you have a backup
+        repair: Restore the backup, and start the application.
         run-on: the affected host
         for: [corrupt, not failed-scan-directory]
-      - repair: If there is no backup, issue a new enrollment token.
+      - case: there is no backup
+        repair: Issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
         warning: anyone with this token can enroll as the identity, so transfer it securely.
         for: [corrupt, not failed-scan-directory]
-      - repair: Enroll to a new identity file and start the application with it.
+      - case: there is no backup
+        repair: Enroll to a new identity file and start the application with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
         run-on: the affected host
+        for: [corrupt, not failed-scan-directory]
+      - repair: >-
+          If a corrupt file remains in an identity directory, move it out and restart so that the other identities
+          load.
+        command: sudo mv {.corrupt-file|the corrupt identity file} {.other-folder|another directory}/
+        run-on: the affected host
+        warning: do not delete the file; it may hold the only copy of the private key.
         for: [corrupt, not failed-scan-directory]
     see-also: '`ziti tunnel` names each file in a preceding `loading identity:` message.'
 

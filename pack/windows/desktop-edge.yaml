@@ -19,16 +19,23 @@ signatures:
       - cause: The tunneler hung.
         check: its log stops some time before it was killed.
     steps:
+      - case: Ziti Desktop Edge is older than 2.5.1.1
+        repair: Upgrade it, so that it waits a minute.
+        run-on: the client
+      - case: a slow host needs longer
+        repair: >-
+          Raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's settings.json. Real hangs then
+          take longer to detect.
+        run-on: the client
+      - case: the tunneler's log stopped before it was killed
+        investigate: Send a feedback bundle to the vendor.
+        run-on: the client
       - prevent: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it, so that it waits a minute.
         run-on: the client
-      - prevent: >-
-          If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12) in the monitor service's
-          settings.json. Real hangs then take longer to detect.
-        run-on: the client
-      - investigate: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
-        run-on: the client
+        for: resolved
       - confirm: Confirm that the service is running.
         command: Get-Service ziti
+        expect: Running, also after several minutes.
         run-on: the client (PowerShell)
     see-also: '`appears blocked and has been for N times` precedes this message.'
 

@@ -1,0 +1,20 @@
+# Procedures that the rules for tunnelers share.
+version: 1
+
+recipes:
+  - id: recipe-enroll-identity
+    title: Re-enroll a tunneler's identity
+    purpose: repair
+    summary: Give an identity a new key and certificate. It keeps its ID and policies.
+    steps:
+      - do: Issue a new enrollment token, valid for 30 minutes.
+        command: ziti edge create enrollment ott {identity|the identity name} -o new.jwt
+      - do: Add the identity to the running tunneler.
+        command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
+        run-on: '{host|the client}'
+        warning: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: '{host|the client}'
