@@ -21,11 +21,15 @@ func (c *Open) failedStarts() (lines []*event.Match) {
 			continue
 		}
 		started := n.LastLifetime().From
-		// Retries back off to five minutes. After a longer silence, the log may only lack the line of their success.
+		attempts := generic.Filter(n.MatchesBetween(started, nodes.Never),
+			func(m *event.Match) bool { return c.isUnansweredAttempt(m, started) })
+		// Retries back off to five minutes. Before or after a longer silence, the log may only lack a success line.
+		if len(attempts) == 0 || attempts[0].At.Sub(started) > event.Related {
+			continue
+		}
 		recent := event.Later(c.Scope.Since, n.Last.Add(-event.Related))
-		lines = append(lines, generic.Filter(n.MatchesBetween(started, nodes.Never), func(m *event.Match) bool {
-			return !m.LastAt.Before(recent) && c.isUnansweredAttempt(m, started)
-		})...)
+		isRecent := func(m *event.Match) bool { return !m.LastAt.Before(recent) }
+		lines = append(lines, generic.Filter(attempts, isRecent)...)
 	}
 	return lines
 }
