@@ -92,9 +92,10 @@ func (l *LineContext) advise(m *Meaning, c claim) {
 	case byUnknownError:
 		m.Steps = l.adviseOnUnknownError(c.steps)
 	default:
-		m.RepairsConfirmedCause = len(c.confirmed) > 0 && slices.ContainsFunc(c.steps[:forConfirmed], l.set.acts)
-		if m.RepairsConfirmedCause { // the remaining steps are for the other causes
-			c.steps = slices.Concat(c.steps[:forConfirmed], generic.Filter(c.steps[forConfirmed:], l.outlivesOtherCauses))
+		m.RepairsConfirmedCause = len(c.confirmed) > 0 && slices.ContainsFunc(c.steps, isRepair)
+		own, others := c.steps[:forConfirmed], c.steps[forConfirmed:]
+		if len(c.confirmed) > 0 && slices.ContainsFunc(own, l.set.acts) {
+			c.steps = slices.Concat(own, generic.Filter(others, l.outlivesOtherCauses))
 		}
 		l.InnerSteps = m.Steps
 		m.Steps = l.fillFromLine(c.steps, l.value)

@@ -127,6 +127,13 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 // left to the reader.
 func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard) []diagnosis.Step {
 	steps = diagnosis.SettleChoices(steps)
+	confirmation := len(steps) - 1
+	if confirmation < 0 || steps[confirmation].Purpose != diagnosis.ToConfirm {
+		confirmation = len(steps)
+	}
+	if s.Case != "" && confirmation > 0 { // one step after the choice confirms whichever alternative was followed
+		steps = steps[:confirmation]
+	}
 	for i, st := range steps {
 		inner := st.Case
 		st = st.WithoutCase()
@@ -139,7 +146,7 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 			st.Impact, st.Member = "", ""
 		}
 		// The confirmation at the end of a recipe is that of the plan, so a summary shows it too.
-		if confirmsPlan := i == len(steps)-1 && st.Purpose == diagnosis.ToConfirm && s.Case == ""; !confirmsPlan {
+		if i != confirmation {
 			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
 			st.Purpose, st.Risky = cmp.Or(s.Purpose, r.Purpose, st.Purpose), s.Risky
 			st.Summary, st.Risk, st.RecipeCase, st.SummaryIsConditional = s.Do, s.Warning, s.Case, s.isConditional()

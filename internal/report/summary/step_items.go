@@ -60,7 +60,11 @@ func choiceHeading(choice []diagnosis.Step) string {
 
 // continuation returns the instruction of a further step of an alternative.
 func continuation(s diagnosis.Step) string {
-	return EnsurePeriod("Then " + diagnosis.LowerFirstWord(s.Instruction()))
+	then := "Then "
+	if s.Location() != "" {
+		then = "Then, "
+	}
+	return EnsurePeriod(then + diagnosis.LowerFirstWord(s.Instruction()))
 }
 
 // Letter returns the letter of the alternative that a step belongs to, or "".
