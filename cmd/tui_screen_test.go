@@ -332,7 +332,7 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 		t.Fatal("the remedy has no command with a warning")
 	}
 	got = copied(func(s *tuiDriver) {
-		for i := 0; i < 20 && !strings.Contains(s.text(), fmt.Sprintf("▌%d  ", risky+1)); i++ {
+		for i := 0; i < 20 && !strings.Contains(s.text(), "▌   b. "); i++ {
 			s.press("j")
 		}
 		s.press("enter")

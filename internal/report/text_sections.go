@@ -19,6 +19,9 @@ func (tw *termWriter) sections(sections []summary.Section) {
 			lead := "  - "
 			switch s.Kind {
 			case summary.KindSteps:
+				if i > 0 && s.Items[i-1].Alternative > 0 && !item.Continues {
+					clear(defined) // the reader may have skipped that alternative
+				}
 				tw.step("  "+item.Margin(len(fmt.Sprint(s.Items[len(s.Items)-1].Number))), item, defined)
 				continue
 			case summary.KindCommands:

@@ -42,7 +42,7 @@ func stepsOfSimilar(set *rules.Set, sig *rules.Signature, text string) (steps []
 // stepsOfDoubt returns the steps that would settle whether the lines of an excerpt are a problem.
 func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	steps := stepsOrRemedy(d.Advice.Meaning.Steps, d.Advice.Meaning.Remedy)
-	if d.Advice.IsNotice || d.set.HasUserSteps(d.ID) {
+	if d.Advice.IsNotice {
 		return steps
 	}
 	if d.Advice.Retried {
@@ -51,6 +51,9 @@ func (d *draft) stepsOfDoubt() []diagnosis.Step {
 	export := d.exportSteps()
 	if len(steps) == 0 {
 		return export
+	}
+	if d.set.HasUserSteps(d.ID) && !slices.ContainsFunc(steps, isDestructive) { // or the user's edit would seem ignored
+		return slices.Concat(export, steps)
 	}
 	first := steps[0]
 	d.set.SimplifyReadOnly(&first)

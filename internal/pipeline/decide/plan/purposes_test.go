@@ -94,7 +94,7 @@ func TestOrderForOngoing(t *testing.T) {
 		{"restore first, and confirm last", ordered("failed 0", having(confirm, look, repair, restore)), "Restore. Look. Repair. Confirm."},
 		{"one confirmation is enough", ordered("failed 0", having(step{Purpose: diagnosis.ToConfirm}, repair, confirm)), "Repair. Confirm."},
 		{"an alternative keeps its place", ordered("failed 0", having(look, restore.WithCase("down"), confirm)), "Look. If down, restore. Confirm."},
-		{"a missing confirmation is added", ordered("failed 0", having(repair)), "Repair. by-absence here"},
+		{"a missing confirmation is added", ordered("unenrolled 0", having(repair)), "Repair. by-retry"},
 		{"but not to a consequence", ordered("failed 0", having(repair), isConsequence), "Repair."},
 		{"advice on prevention has no commands", newDraft("failed 0", having(prevent, step{Do: "Run.", Command: "ls", Purpose: diagnosis.ToPrevent}), (*draft).notePrevention).Prevention, "Prevent."},
 	})
