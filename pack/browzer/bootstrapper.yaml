@@ -25,6 +25,7 @@ signatures:
     steps:
       - check: Request the controller's version from the bootstrapper's host or container.
         command: '@curl -k https://{controllerHost}:{controllerPort}/version'
+        expect: JSON with the version of the controller.
         run-on: the bootstrapper's host
       - repair: >-
           If it returns no version, correct the controller host and port or restore access, then restart the
@@ -83,11 +84,18 @@ signatures:
         if: {text: [has expired]}
     steps:
       - check: Check which certificate the controller presents at that address.
-        command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
+        command: |-
+          openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null |
+            openssl x509 -noout -subject -issuer -dates
+        expect: a public CA as the issuer, and a future `notAfter` date.
         run-on: the bootstrapper's host
       - repair: >-
           If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
           listener's `alt_server_certs` and restart the controller.
+        write: |
+          alt_server_certs:
+            - server_cert: <fullchain-file>
+              server_key: <key-file>
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
       - repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
@@ -116,14 +124,28 @@ signatures:
         check: request its `idp_issuer_base_url` with `curl`.
     steps:
       - check: Check who issued the certificate at `ZITI_CONTROLLER_HOST`.
-        command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+        command: |-
+          openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null |
+            openssl x509 -noout -subject -issuer -dates
+        expect: a public CA as the issuer.
         run-on: the bootstrapper's host
-      - repair: >-
-          If the network's private CA issued it, add a publicly trusted certificate for a separate name under the web
-          listener's `alt_server_certs` and restart the controller.
+      - case: the network's private CA issued it
+        repair: >-
+          Add a publicly trusted certificate for a separate name to the web listener's `identity`, and restart the
+          controller.
+        write: |
+          alt_server_certs:
+            - server_cert: <fullchain-file>
+              server_key: <key-file>
         run-on: the controller's host
         warning: do not replace the controller's other certificates. Routers and clients need them to connect.
-      - repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+      - case: the network's private CA issued it
+        repair: Set `ZITI_CONTROLLER_HOST` to that name and restart the bootstrapper.
+      - case: otherwise
+        repair: >-
+          Check the identity provider in the same way. Both servers must present a public certificate with its
+          intermediates.
+      - confirm: Confirm that a BrowZer application loads.
     samples:
       match:
         - '{"code":"UNABLE_TO_VERIFY_LEAF_SIGNATURE","level":"error","message":"unable to verify the first certificate","stack":"Error: unable to verify the first certificate\n    at TLSSocket.onConnectSecure (node:_tls_wrap:1674:34)","timestamp":"2026-03-03T10:00:01.120Z","version":"0.70.0"}'
@@ -149,6 +171,7 @@ signatures:
     steps:
       - investigate: Find the rejection reason in the controller's log at the same timestamp.
         command: '@log-recent ziti-controller 10m'
+        expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
         for: peer-error-unknown
       - repair: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
@@ -170,6 +193,7 @@ signatures:
     steps:
       - check: Request the provider's OIDC discovery document.
         command: '@curl -sS {.url|the address in brackets}/.well-known/openid-configuration'
+        expect: JSON with an `issuer` property.
         run-on: the bootstrapper's host
       - repair: If that fails, correct the URL or restore access to the provider, and restart the bootstrapper.
       - confirm: Confirm that a BrowZer application loads, and that the error does not recur.

@@ -28,9 +28,11 @@ signatures:
     meaning: >-
       The request used the transit router API for an edge router or for one created with `ziti fabric create router`.
     steps:
-      - repair: If it is an edge router, update it with the edge router command.
+      - case: it is an edge router
+        repair: Update it with the edge router command.
         command: ziti edge update edge-router --help
-      - repair: Otherwise, update it with the fabric command.
+      - case: otherwise
+        repair: Update it with the fabric command.
         command: ziti fabric update router --help
 
   - id: controller-without-administrator
@@ -53,29 +55,30 @@ signatures:
     steps:
       - check: Check that `db` is the intended database path. A wrong path gives the controller an empty database.
         command: "@read-config ziti-controller | grep -nE '^db:'"
+        expect: the path that this controller has always used.
         run-on: the controller's host
         warning: >-
           do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
       - check: >-
           Check that the intended disk or container volume is mounted at that path, and look for an older database.
         command: '@list-data ziti-controller'
+        expect: no older database, if this controller has never been in use.
         run-on: the controller's host
-      - repair: >-
-          If the original data is elsewhere, stop the controller, fix the path or remount the volume, and start the
-          controller.
+      - case: the original data is elsewhere
+        repair: Stop the controller, fix the path or remount the volume, and start the controller.
         run-on: the controller's host
-      - check: If the path and the volume are right, find out whether this controller has ever been in use.
-      - repair: >-
-          If it is a new standalone controller, stop the service, create the administrator, then start the service.
+      - case: this standalone controller has never been in use
+        repair: Stop the service, create the administrator, then start the service.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
         risky: true
-      - repair: >-
-          If this is a new cluster member, replace `db` with a `cluster` section (`raft` before 1.4) and start it. It
-          then waits to be initialized or added to a cluster.
+      - case: this is a new cluster member
+        repair: >-
+          Replace `db` with a `cluster` section (`raft` before 1.4) and start it. It then waits to be initialized or
+          added to a cluster.
         run-on: the controller's host
         versions: '>=1.2'
       - confirm: Confirm that the controller stays up and that you can log in.
@@ -130,13 +133,15 @@ signatures:
       - cause: The username is shorter than four characters, or its variable is empty.
         if: {text: [username must]}
     steps:
-      - repair: If the controller is standalone, stop the service and initialize it with longer values.
+      - case: the controller is standalone
+        repair: Stop the service and initialize it with longer values.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
-      - repair: If this is the first member of a new cluster, initialize it with longer values while it is running.
+      - case: this is the first member of a new cluster
+        repair: Initialize it with longer values while it is running.
         command: "@cluster init {.username|the username} {.password} 'Default Admin'"
         run-on: the controller's host
         warning: do not run this on any other member. It would bootstrap a second cluster.

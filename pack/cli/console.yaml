@@ -51,11 +51,14 @@ signatures:
     steps:
       - check: Check the console binding and its file location.
         command: "@read-config ziti-controller | grep -nE -A4 'binding: (zac|spa)'"
+        expect: a `location` directory, which must contain index.html.
         run-on: the controller's host
-      - repair: If the files are missing, install the console.
+      - case: the files are missing
+        repair: Install the console.
         command: sudo apt install openziti-console
         run-on: the controller's host
-      - repair: If the files are present, route the hostname to the controller with TLS passthrough.
+      - case: the files are present
+        repair: Route the hostname to the controller with TLS passthrough.
         run-on: the proxy
       - confirm: Confirm that the page loads.
 
@@ -85,14 +88,15 @@ signatures:
           Open `https://<host>:<port>/edge/management/v1/version` in a new tab. A certificate warning or no response
           explains the failure.
         run-on: in the browser
+      - repair: If there is no response, start the controller or correct its URL in the console.
       - check: If the controller responds, test the credentials with the CLI, which prompts for the password.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
         for: not refused
-      - investigate: Find the rejection reason in the controller's log.
+      - investigate: If the CLI is rejected too, find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
+        expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
         for: [not refused, peer-error-unknown]
-      - repair: If there is no response, start the controller or correct its URL in the console.
       - confirm: Confirm that you can log in to the console.
 
   - id: second-factor-code-refused
@@ -194,6 +198,7 @@ signatures:
     steps:
       - check: Check whether a controller responds at this address.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
+        expect: JSON with the version of the controller.
       - repair: Enter the URL as `https://<host>:<port>`, with no trailing path.
         run-on: in the browser
       - check: If the console is standalone, repeat the `curl` request from its host, with the same hostname.
@@ -215,11 +220,13 @@ signatures:
       - cause: The variable is set for a different user or is not passed to the container.
         check: run `docker inspect <container> | grep ZAC_`.
     steps:
-      - repair: >-
+      - case: you do not need a standalone console
+        repair: Use the controller's at `https://<host>:<port>/zac/`.
+        run-on: in the browser
+      - case: otherwise
+        repair: >-
           Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://<host>:<port>`.
         run-on: the console's host
-      - repair: If you do not need a standalone console, use the controller's at `https://<host>:<port>/zac/`.
-        run-on: in the browser
       - confirm: Confirm that you can log in to the console.
 
   - id: console-session-over
@@ -284,11 +291,14 @@ signatures:
       The auth policy requires MFA, but the identity has not enrolled in TOTP. The console cannot enroll it during
       login.
     steps:
-      - repair: Enroll in MFA from a desktop or mobile client that has this identity.
-      - repair: >-
-          If no client has it, use the API under `/edge/client/v1`, which allows enrollment before MFA is complete. POST
-          to `/authenticate`, then to `/current-identity/mfa` with the returned token in the `zt-session` header.
-      - repair: >-
+      - case: a desktop or mobile client has this identity
+        repair: Enroll in MFA from that client.
+      - case: no client has it
+        repair: >-
+          Use the API under `/edge/client/v1`, which allows enrollment before MFA is complete. POST to
+          `/authenticate`, then to `/current-identity/mfa` with the returned token in the `zt-session` header.
+      - case: no client has it
+        repair: >-
           GET `/current-identity/mfa`, add its `provisioningUrl` to an authenticator app, and POST a `code` to
           `/current-identity/mfa/verify`.
       - confirm: Confirm that you can log in to the console.
@@ -355,10 +365,13 @@ signatures:
         run-on: in the browser
       - check: Check that the response has exactly one CORS header.
         command: "@curl -sk -D - -o /dev/null -H 'Origin: https://example.com' {blockedUrl|the blocked URL} | grep -i access-control-allow-origin"
-      - repair: If the header appears twice, remove it from the proxy's configuration.
+      - case: the header appears twice
+        repair: Remove it from the proxy's configuration.
         run-on: the proxy
-      - repair: If the URL is the identity provider's, allow the console's origin in the provider's settings.
-      - repair: If it is the controller's, use the console that the controller serves at `/zac/` to avoid CORS.
+      - case: the URL is the identity provider's
+        repair: Allow the console's origin in the provider's settings.
+      - case: it is the controller's
+        repair: Use the console that the controller serves at `/zac/` to avoid CORS.
         run-on: in the browser
       - confirm: Reload the page, and confirm that the browser no longer blocks the request.
 

@@ -26,17 +26,21 @@ signatures:
       - cause: An identity provider's token failed verification or lacks a name or ID claim (2.0 and later).
         check: the controller logs an error about the token.
     steps:
-      - check: Look for an identity file (`.json`) from an earlier enrollment, and use it if there is one.
+      - check: 'Look for the result of an earlier enrollment: an identity file (`.json`), or a router''s certificate.'
         run-on: the device
-      - repair: >-
-          If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, delete its unused
-          enrollment first.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - case: there is one for this network
+        repair: Use it, and remove the token from the startup settings.
+      - case: the token is for an identity
+        repair: Create a new one-day token for the same identity.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
+        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
         risky: true
-      - repair: Enroll the device with the new token.
-      - check: If the token is for a router, check whether that router is already enrolled and online.
-        command: ziti edge list edge-routers 'name="{.name}"'
-      - repair: If the router is offline and has no working certificate, re-enroll it.
+      - case: the token is for an identity
+        repair: Add new-token.jwt in the tunneler, or create an identity file with it.
+        command: ziti edge enroll new-token.jwt
+        run-on: the device
+      - case: the token is for a router that `ziti edge list edge-routers` shows as offline
+        repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: do not do this for a working router. It immediately revokes the router's certificate.
         risky: true
@@ -65,13 +69,22 @@ signatures:
     steps:
       - check: Check the device's clock.
         command: '@show-clock'
+        expect: the correct time. If the clock is ahead, correct it and retry the same token.
         run-on: the device
         for: not enrollment-expired
-      - repair: For an identity, create a new one-day token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - case: the token is for an identity
+        repair: Create a new one-day token.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
+        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
         for: any
         risky: true
-      - repair: If the token is for a router, re-enroll the router.
+      - case: the token is for an identity
+        repair: Add new-token.jwt in the tunneler, or create an identity file with it.
+        command: ziti edge enroll new-token.jwt
+        run-on: the device
+        for: any
+      - case: the token is for a router
+        repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: do not do this for an enrolled router. It immediately revokes the router's certificate.
         for: any
@@ -102,15 +115,21 @@ signatures:
     steps:
       - check: Check which certificate the device receives.
         command: '@inspect-certificate {.host} {.port}'
+        expect: the controller's own certificate, with a `notBefore` date earlier than the token.
         run-on: the device
-      - repair: >-
-          If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate
-          authentication also requires this.
+      - case: the certificate is a proxy's
+        repair: >-
+          Switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate authentication also requires
+          this.
         run-on: the proxy
-      - repair: >-
-          If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, see `zlog rules show
-          cli-enrollment-exists`.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - case: the controller's certificate changed
+        repair: Create a new token.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
+        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
+      - case: the controller's certificate changed
+        repair: Add new-token.jwt in the tunneler, or create an identity file with it.
+        command: ziti edge enroll new-token.jwt
+        run-on: the device
 
   - id: enrol-controller-not-reached
     title: Device cannot reach the controller to enroll
@@ -134,19 +153,31 @@ signatures:
     steps:
       - check: Test the controller address in the error or in the token's `iss` claim.
         command: '@curl -sk https://{.host}:{.port}/edge/client/v1/version'
+        expect: JSON with the version of the controller.
         run-on: the device
-      - repair: >-
-          If the hostname does not resolve, add it to DNS or the hosts file. The device also needs it after
-          enrollment.
-        run-on: the device
-        for: dns-fails
-      - repair: >-
-          If the controller advertises the wrong address, correct both `edge.api.address` and the matching `bindPoints`
-          address, restart the controller and create a new token.
+        if: {not-text: [no such host]}
+      - check: >-
+          Check whether devices are meant to use the hostname in the error. A container's name works only inside
+          Docker.
+        if: {text: [no such host]}
+      - case: the controller advertises the wrong address
+        repair: >-
+          Correct both `edge.api.address` and the matching `bindPoints` address, restart the controller and create a
+          new token.
         run-on: the controller's host
         warning: >-
           the controller may not start unless the two match and its certificate includes the name. Keep the old address
           reachable and in the certificate, or enrolled devices are locked out.
+        for: any
+      - case: the hostname does not resolve
+        repair: Add it to DNS or the hosts file. The device also needs it after enrollment.
+        run-on: the device
+        for: any
+      - case: otherwise
+        repair: Start the controller if it is down, and allow its port in any firewall on the path.
+        risky: true
+        for: any
+      - confirm: Enroll again, and confirm that it succeeds. A failed connection does not use up the token.
     see-also: The enrollment token has not been consumed.
 
   - id: enrol-no-authorities
@@ -170,9 +201,11 @@ signatures:
     steps:
       - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
+        expect: text that starts with `MII`. HTML means that a proxy or another server responded.
         run-on: the device
       - check: Check the certificate's SANs and validity dates.
         command: '@inspect-certificate {.host} {.port}'
+        expect: the token's hostname among the SANs, and dates that include today.
         run-on: the device
       - repair: Fix the certificate or proxy, then retry with the same token, which is still unused.
     see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
@@ -209,10 +242,9 @@ signatures:
         command: head -c 20 {.file|the token file}
         run-on: the device
         for: not file-missing
-      - repair: >-
-          If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, see `zlog
-          rules show cli-enrollment-exists`.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - repair: If the token is lost or corrupt, request another copy or create a new one.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
+        expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
 
   - id: enrol-output-is-the-token
     title: Enrollment output path would overwrite the JWT
@@ -305,6 +337,7 @@ signatures:
         for: external-id-missing
       - check: Check the CA's flags and the certificate's issuer.
         command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
+        expect: the issuer among the CAs, with the flag V (verified) and either O (ottca) or A (autoca).
       - repair: >-
           If enrollment is disabled, enable `--ottca` for per-identity tokens or `--autoca` for any certificate from
           this CA.
@@ -391,15 +424,18 @@ signatures:
       - enrollment method 'trott' is not supported # sdk-golang/enroll/enroll.go
     meaning: This command enrolls devices and users, but the token was issued for a router. The token remains valid.
     steps:
-      - repair: Enroll the router from its service's working directory.
+      - case: you meant to enroll a device
+        repair: Create an identity for it.
+        command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
+      - case: otherwise
+        repair: Enroll the router from its service's working directory.
         command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         run-on: the router's host
         warning: do not run this on a working router. It overwrites the router's certificate files.
-      - repair: After enrolling as root, give the files to the service account.
+      - case: otherwise
+        repair: After enrolling as root, give the files to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
-      - repair: If you meant to enroll a device, create an identity for it.
-        command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
       - confirm: Confirm that the router or device is enrolled.
 
   - id: enrol-request-not-signed

@@ -117,6 +117,8 @@ signatures:
       - {id: paging, if: {text: [pagination properties]}}
     steps:
       - repair: Set the endpoint with CLI 1.6.1 or later, or in the console.
+        command: ziti edge update ext-jwt-signer {.name|the signer name} --jwks-endpoint {.url|the JWKS URL}
+        warning: a wrong URL locks out every user of this signer.
         for: jwks-endpoint-in
       - repair: >-
           Add the property, or correct its name. In `host.v1` and `host.v2`, `forwardPort` needs `allowedPortRanges`,

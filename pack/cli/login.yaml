@@ -25,6 +25,7 @@ signatures:
     steps:
       - check: Check the certificate's issuer and start date.
         command: '@inspect-certificate {.host} {.port}'
+        expect: your network's CA, and a recent `notBefore` date if the certificates were replaced.
       - check: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
@@ -61,17 +62,19 @@ signatures:
       - cause: The port belongs to something else, such as a router.
         check: compare it with `address` under `web`, `bindPoints` in the controller's configuration.
     steps:
-      - repair: Pass the controller's CA bundle with `--ca <file>`, or add the `edge-client` binding to that listener.
+      - repair: >-
+          Copy the controller's CA bundle (`identity.ca` in its configuration) to this host, and log in with it.
+          Adding the `edge-client` binding to that listener also works.
+        command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
         for: input-data-empty
       - check: Check that the CA bundle endpoint returns base64 data.
         command: '@curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80'
-      - repair: >-
-          If it does not, log in at the API `address` listed under `web`, `bindPoints` in the controller's
-          configuration.
+        expect: text that starts with `MII`.
+      - case: this is not the `address` under `web`, `bindPoints` in the controller's configuration
+        repair: Log in at that address.
         command: ziti edge login {.api-address|that address} -u {.username|the username}
-      - repair: >-
-          If the address is correct but behind a proxy, switch the proxy to TLS passthrough (TCP or `passthrough`
-          mode).
+      - case: the address is correct but behind a proxy
+        repair: Switch the proxy to TLS passthrough (TCP or `passthrough` mode).
         run-on: the proxy
 
   - id: cli-login-certificate-from-elsewhere
@@ -97,16 +100,18 @@ signatures:
     steps:
       - check: Check the certificate's issuer.
         command: '@inspect-certificate {.host} {.port}'
-      - repair: >-
-          If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
-          Certificate authentication and enrollment also require this.
+        expect: your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`.
+      - case: the certificate is a proxy's
+        repair: >-
+          Switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate authentication and enrollment
+          also require this.
         run-on: the proxy
-      - repair: >-
-          If you use CLI 2.0 with a public certificate, pass the system CA bundle. On Red Hat and Fedora, use
-          `/etc/pki/tls/certs/ca-bundle.crt`.
+      - case: you use CLI 2.0 with a public certificate
+        repair: Pass the system CA bundle. On Red Hat and Fedora, use `/etc/pki/tls/certs/ca-bundle.crt`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca /etc/ssl/certs/ca-certificates.crt
         versions: '>=2.0 <2.1'
-      - repair: If the certificate is legitimate, pass its CA file with `--ca`.
+      - case: the certificate is legitimate
+        repair: Pass its CA file with `--ca`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
         warning: >-
           do not take the CA from the untrusted connection. Get it from the administrator who issued the certificate.
@@ -152,9 +157,11 @@ signatures:
     steps:
       - check: Check that the saved URL ends in `/edge/management/v1`.
         command: ziti edge use
-      - repair: If the URL is wrong, log in again with only the host and port.
+      - case: the URL is wrong
+        repair: Log in again with only the host and port.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - check: If the URL is correct, compare versions and use the CLI that matches the controller.
+      - case: otherwise
+        repair: Compare versions and use the CLI that matches the controller.
         command: ziti version; ziti edge version
     see-also: >-
       Login accepts a trailing slash, but later commands fail. This is a known bug, openziti/ziti#3217 (open as of
@@ -208,30 +215,29 @@ signatures:
       - cause: This cluster member is uninitialized.
         check: it logs `the controller has not yet been initialized`.
     steps:
-      - repair: Retry without `-p` and type the password at the prompt.
+      - check: Retry without `-p` and type the password at the prompt.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
-      - investigate: Find the rejection reason in the controller's log.
+        expect: a successful login if the shell or a script was passing the wrong password.
+      - investigate: If that fails too, find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
+        expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
         for: peer-error-unknown
-      - repair: >-
-          In the Docker quickstart, set `ZITI_PWD` to the password of the first start, and recreate the containers.
+      - case: '`ZITI_PWD` has changed since the Docker quickstart first started'
+        repair: Set `ZITI_PWD` to the password of the first start, and recreate the containers.
         if: {platform: docker}
-      - check: If the password is lost, find out whether another administrator can log in.
-      - repair: If one can, ask them to reset the password.
+      - case: the password is lost and another administrator can log in
+        repair: Ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
         risky: true
-      - repair: >-
-          If all administrators are locked out, stop the controller, back up its database file and add a debug
-          administrator.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.newuser|an unused username} {.password}
-        run-on: the sole controller's host, as the service user
+      - case: all administrators are locked out
+        repair: Add a temporary debug administrator.
+        recipe: recipe-recover-admin
         warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. New connections fail while
           the controller is stopped.
         risky: true
-      - recipe: recipe-remove-debug-admin
     see-also: Use `zlog explain` on the reason that the controller logged.
 
   - id: cli-login-without-password
@@ -249,8 +255,10 @@ signatures:
       - cause: A script passed an empty variable.
         check: run `echo "$ZITI_USER"`.
     steps:
-      - repair: If you passed `--token`, use CLI 1.1.14 or later.
-      - repair: Otherwise, pass a username with `-u`, and check that the variables for it and the password are set.
+      - case: you passed `--token`
+        repair: Use CLI 1.1.14 or later.
+      - case: otherwise
+        repair: Pass a username with `-u`, and check that the variables for it and the password are set.
 
   - id: cli-login-kind-unknown
     title: Controller does not support the authentication method
@@ -283,11 +291,13 @@ signatures:
         check: '`~/.config/ziti/certs` has no file for this controller, or a warning about cached certs comes first.'
         confirmed-by: [Cannot accept certs]
     steps:
-      - repair: Pass the username, password and CA as options. Use a variable to keep the password out of the script.
+      - case: to verify the controller
+        repair: Pass the username, password and CA as options. Use a variable to keep the password out of the script.
         command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" --ca {.authority|the CA file}
         run-on: the host that runs the script
         warning: other users on the host can see the password in the process list while the command runs.
-      - repair: If this is a lab, use `-y` instead of `--ca`.
+      - case: to skip verification in a lab
+        repair: Use `-y` instead of `--ca`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" -y
         run-on: the host that runs the script
         warning: '`-y` trusts any server at this address and sends it the password.'
@@ -315,11 +325,14 @@ signatures:
     steps:
       - check: List this user's saved logins.
         command: ziti edge use
+        expect: a row with this controller's URL, if you have logged in as this user.
         for: not no-logins
-      - repair: Select a saved login.
+      - case: the controller is listed
+        repair: Select its login.
         command: ziti edge use {.name|a login from that list}
         for: not no-logins
-      - repair: If no login is saved for this controller, log in as the user who runs the commands.
+      - case: otherwise
+        repair: Log in as the user who runs the commands.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 
   - id: cli-session-over
@@ -449,3 +462,23 @@ signatures:
       - repair: Log in again with the file's new path, or omit `--ca` to be prompted to save the controller's CA.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
         warning: do not answer Y to the certificate prompt unless you are sure that the server is your controller.
+
+recipes:
+  - id: recipe-recover-admin
+    title: Regain access when every administrator is locked out
+    purpose: repair
+    requires:
+      - Confirm that the controller is standalone, and that no other administrator can log in.
+    steps:
+      - do: Stop the controller.
+        command: '@stop ziti-controller'
+        run-on: the controller's host
+        warning: new connections fail while the controller is stopped.
+        impact: stop
+      - do: Back up the database file, and add a debug administrator.
+        command: |-
+          cp -p {dbfile|the database file} {dbfile|the database file}."$(date +%F-%H%M%S)" &&
+          ziti ops db add-debug-admin {dbfile|the database file} {newuser|an unused username} {password|a new password}
+        run-on: the sole controller's host, as the service user
+        warning: do not do this in a cluster, because the controllers' databases would diverge.
+      - recipe: recipe-remove-debug-admin

@@ -131,12 +131,15 @@ signatures:
       - {id: failed-parsing-private, if: {text: [failed parsing private key]}}
     steps:
       - repair: >-
-          Use the CLI version that created the PKI, or convert a copy of the key to PKCS#8 with `openssl pkcs8 -topk8`.
+          Use the CLI version that created the PKI. If you cannot, convert the CA's key to PKCS#8, back up the
+          original and put the new `.pkcs8` file in its place.
+        command: openssl pkcs8 -topk8 -nocrypt -in {.cakey|the CA key file} -out {.cakey|the CA key file}.pkcs8
         for: failed-parsing-private
       - repair: Run the command as the user who owns the PKI directory.
         for: permission-denied
       - check: List the available CAs.
         command: ls {searchedRoot|the PKI directory} {searchedRoot|the PKI directory}/*/certs
+        expect: one directory per CA. Its name is the value for `--ca-name`.
       - repair: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
         command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
         run-on: the host with the PKI directory
@@ -156,14 +159,14 @@ signatures:
     causes:
       - {id: key-already-exists, if: {text: [a key already exists, a CSR already exists]}}
     steps:
-      - repair: >-
-          To use the existing key with `--key-file`, or to replace a server or client certificate, back up the PKI
-          directory and repeat the command with `--allow-overwrite`.
+      - case: to create a separate key and certificate
+        repair: Repeat the command with a different file name.
+        for: not key-already-exists
+      - case: to use the existing key with `--key-file`, or to replace a server or client certificate
+        repair: Back up the PKI directory and repeat the command with `--allow-overwrite`.
         warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
-        for: not key-already-exists
-      - repair: Otherwise, choose a different file name.
         for: not key-already-exists
       - repair: Use the existing file, or choose a different file name. This command has no option to overwrite it.
         for: key-already-exists

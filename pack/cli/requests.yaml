@@ -28,16 +28,17 @@ signatures:
     steps:
       - check: Check who issued the certificate.
         command: '@inspect-certificate {.host} {.port}'
+        expect: a public CA or your network's CA as the issuer. Any other suggests a proxy that intercepts TLS.
         for: unknown-authority
-      - repair: >-
-          If it is a public CA, log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.
+      - case: it is a public CA
+        repair: Log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.
         for: unknown-authority
-      - repair: >-
-          If it is your own CA, get the current CA file from the controller's administrator and log in with `--ca
-          <file>`.
+      - case: it is your own CA
+        repair: Get the current CA file from the controller's administrator and log in with `--ca <file>`.
         for: unknown-authority
       - check: Test the connection to the controller's port.
         command: '@test-port {.host} {.port}'
+        expect: a successful connection. If it is refused, start the controller; if it times out, check the firewall.
         for: connect-fails
 
   - id: curl-distrusts-certificate
@@ -185,8 +186,10 @@ signatures:
     steps:
       - check: Check which controller the CLI is using.
         command: ziti edge use
+        expect: the intended URL in the row of the current login.
       - check: Test the controller's management API.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
+        expect: JSON with the version of the controller.
       - repair: If the controller is slow, increase the timeout.
         command: ziti edge list identities --timeout 60
         for: not connection-refused
@@ -242,8 +245,12 @@ signatures:
     steps:
       - check: Look for a similar name or ID among the entities of that type.
         command: ziti edge list {entities|the entity type} 'true limit none'
-      - check: If the results are unexpected, check which controller the CLI is using.
-        command: ziti edge use
+        expect: >-
+          the entity that you meant. Names are case-sensitive. If the list is unfamiliar, `ziti edge use` shows which
+          controller the CLI is using.
+      - check: >-
+          Repeat the command with the listed name, or create the entity first. In a policy, write `#` before an
+          attribute and `@` before a name.
 
   - id: cli-name-ambiguous
     title: Entity name or ID is ambiguous
@@ -323,9 +330,11 @@ signatures:
     steps:
       - investigate: Review the controller's log at the time of the failure.
         command: '@log-recent ziti-controller 10m'
+        expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
       - check: If the controller is clustered, check that there is a leader.
         command: '@cluster list'
+        expect: one row with true in the LEADER column.
         run-on: the controller's host
     see-also: The change may still have been applied, so check before you retry it.
 

@@ -23,6 +23,7 @@ signatures:
         for: zac
       - check: Compare the CLI and controller versions.
         command: ziti version; ziti edge version
+        expect: the same major and minor version twice.
       - repair: If they differ, use the matching CLI. Otherwise, check the path and which port serves `edge-management`.
 
   - id: cli-filter-not-understood
@@ -82,17 +83,19 @@ signatures:
     steps:
       - check: Check that the service is running.
         command: '@status ziti-controller'
+        expect: a running process. The agent cannot reach a stopped one, so start it first.
         run-on: the affected host
-      - repair: Retry as root.
-        command: '@list-agents'
+      - case: the process runs in a container
+        repair: Run the agent inside it.
+        command: docker exec {.container} ziti agent list
         run-on: the affected host
-      - repair: >-
-          If the service has a private `/tmp`, run the agent in its mount namespace. For a router, substitute
-          `ziti-router`.
+      - case: the service has a private `/tmp`
+        repair: Run the agent in its mount namespace. For a router, substitute `ziti-router`.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-controller) --mount -- ziti agent list
         run-on: the affected host
-      - repair: If the process runs in a container, run the agent inside it.
-        command: docker exec {.container} ziti agent list
+      - case: otherwise
+        repair: Retry as root.
+        command: '@list-agents'
         run-on: the affected host
 
   - id: agent-several-processes
@@ -140,11 +143,13 @@ signatures:
         command: '@status ziti-edge-tunnel'
         run-on: the client (Linux package)
         for: not windows
-      - repair: If it is running, retry as root or an administrator.
+      - case: it is running
+        repair: Retry as root or an administrator.
         command: '@tunneler tunnel_status'
         run-on: the client (Linux package)
         for: not windows
-      - repair: If it is stopped, start it, and avoid any command that made it exit until you have upgraded.
+      - case: it is stopped
+        repair: Start it, and avoid any command that made it exit until you have upgraded.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
         for: not windows
@@ -209,9 +214,11 @@ signatures:
         check: run `sudo ss -ltnp | grep :1280`.
     steps:
       - investigate: Read the error that precedes this message.
-      - repair: If the port is in use, stop the earlier quickstart or set `--ctrl-port` and `--router-port`.
+      - case: the port is in use
+        repair: Stop the earlier quickstart or set `--ctrl-port` and `--router-port`.
         warning: a quickstart started without `--home` deletes its data when it stops.
-      - repair: Create a new network in a new directory, leaving the old one intact.
+      - case: otherwise
+        repair: Create a new network in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory} --password {.password}
         run-on: the affected host
       - confirm: Confirm that the quickstart keeps running and that you can log in.
@@ -294,7 +301,10 @@ signatures:
     meaning: Policies assign routers to both, but the two sets do not overlap.
     steps:
       - check: List the routers assigned to the identity and to the service.
-        command: ziti edge list identity edge-routers {.identity}; ziti edge list service edge-routers {.service}
+        command: |-
+          ziti edge list identity edge-routers {.identity} 'limit none';
+          ziti edge list service edge-routers {.service} 'limit none'
+        expect: no router in both lists.
       - repair: >-
           If the identity may use one of the service's online routers, create an edge router policy for that router.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
@@ -316,8 +326,10 @@ signatures:
     steps:
       - check: Find the offline routers.
         command: ziti edge list edge-routers 'true limit none'
+        expect: false in their ONLINE column.
       - investigate: Check each offline router's status and log.
         command: '@status ziti-router; @log-last ziti-router 50'
+        expect: a stopped router, which you can start, or an error to pass to zlog.
         run-on: the router's host
 
   - id: verify-signer-incomplete
@@ -379,11 +391,12 @@ signatures:
       `ziti ops verify traffic` could not host the test service (`server error`), dial it (`client error`) or read the
       test message.
     steps:
+      - check: Check that an edge router is online, and start one if none is.
+        command: ziti edge list edge-routers
+        expect: true in the ONLINE column of at least one row.
       - repair: >-
           If you passed `--ext-jwt-signer`, repeat the test without it. If that passes, check the signer's settings.
         command: ziti edge list ext-jwt-signers -j
-      - check: Check that an edge router is online, and start one if none is.
-        command: ziti edge list edge-routers
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/ziti/cmd/ops/verify/ops_verify_traffic.go:640","level":"error","msg":"ext-jwt client error: test failed","time":"2026-04-02T08:00:00.000Z"}'

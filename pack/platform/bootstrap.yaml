@@ -102,22 +102,26 @@ signatures:
       - cause: The router is new, and its JWT is missing or empty.
         check: see `ZITI_ENROLL_TOKEN`, or `enrollmentJwt` in the chart.
     steps:
-      - repair: If the router has worked before, restore its volume or previous name and start it. No JWT is needed.
+      - check: If the router has worked before, look for its `.cert` file in the old volumes and in backups.
+      - case: you find the certificate
+        repair: Restore the router's volume or previous name and start it. No JWT is needed.
         run-on: the container host or in Kubernetes
         warning: do not re-enroll as a shortcut; that invalidates the certificate that may still be in the old volume.
-      - repair: If the router is new, create it to get a JWT.
-        command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
-      - check: >-
-          If the router already exists in the controller, look for its `.cert` file in the old volumes and in backups.
-      - repair: If the certificate is lost, create a re-enrollment JWT.
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+      - case: the router is new
+        repair: Create it to get a JWT.
+        command: ziti edge create edge-router {.name|a name for the router} -t -o router.jwt
+      - case: the certificate is lost
+        repair: Create a re-enrollment JWT.
+        command: ziti edge re-enroll edge-router {.router} -o router.jwt
         warning: this invalidates all of the router's certificates, so never run it on a working router.
         risky: true
-      - repair: Start the container with the JWT.
-        command: ZITI_ENROLL_TOKEN="$(cat {.file|the token file without .jwt}.jwt)" docker compose up -d
+      - repair: If you created a JWT for a router in Docker, start the container with it.
+        command: ZITI_ENROLL_TOKEN="$(cat router.jwt)" docker compose up -d
         run-on: the container host, in the Compose file's directory
-      - repair: If the router runs in Kubernetes, pass the JWT to its Helm release.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt={.file|the token file without .jwt}.jwt
+      - repair: If you created it for a router in Kubernetes, pass the JWT to its Helm release.
+        command: |-
+          helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router \
+            --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt=router.jwt
 
   - id: container-config-missing
     title: Config file is missing and ZITI_BOOTSTRAP_CONFIG is not enabled
@@ -138,10 +142,12 @@ signatures:
       - check: Check where the config is mounted.
         command: docker inspect {.container} | grep -E '"(Source|Destination)"'
         run-on: the container host
-      - repair: Mount the correct volume and start the container.
+      - case: the configuration is in another volume
+        repair: Mount the correct volume and start the container.
         command: docker compose up -d
         run-on: the container host
-      - repair: If this is a new installation, set `ZITI_BOOTSTRAP_CONFIG=true`.
+      - case: this is a new installation
+        repair: Set `ZITI_BOOTSTRAP_CONFIG=true`.
         warning: >-
           do not do this if the volume is empty by mistake; a controller would start as a new, empty network that no
           router or client trusts.
@@ -166,12 +172,14 @@ signatures:
       - check: Find out which file is missing or empty.
         command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
         run-on: the controller's host
-      - repair: If the controller has been in use, restore that file from a backup.
+      - case: the controller has been in use
+        repair: Restore that file from a backup.
         run-on: the controller's host
         warning: >-
           do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
           the original pair.
-      - repair: If no router or client has ever enrolled, move `pki` and any config.yml aside and rerun the bootstrap.
+      - case: no router or client has ever enrolled
+        repair: Move `pki` and any config.yml aside and rerun the bootstrap.
         command: sudo sh -c 'cd /var/lib/ziti-controller && mv -T pki pki.old && { [ ! -e config.yml ] || mv -n config.yml pki.old/; }' && sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
         warning: >-
@@ -266,9 +274,6 @@ signatures:
       - investigate: Read the renewal service's log.
         command: sudo journalctl -u ziti-controller-cert-renewal -n 50 --no-pager
         run-on: the controller's host
-      - check: Check when the current certificate expires.
-        command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
-        run-on: the controller's host
       - repair: If another user owns the PKI files, return them to the service user.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki
         run-on: the controller's host
@@ -281,3 +286,7 @@ signatures:
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
+      - confirm: Confirm that the certificate was renewed.
+        command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
+        expect: an expiration date many months away.
+        run-on: the controller's host

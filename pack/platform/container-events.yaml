@@ -97,7 +97,9 @@ signatures:
     steps:
       - investigate: Read the end of the container's log.
         command: docker logs --tail 50 {container}
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the host
       - confirm: Confirm that the container stays up.
         command: docker ps -a
+        expect: the status `Up` after a minute.
         run-on: the host

@@ -38,6 +38,9 @@ signatures:
       when the same container is restarted.
     steps:
       - repair: Recreate the container instead of restarting it. If the file is in a volume, unset `ZITI_IDENTITY_JSON`.
+        command: docker compose up -d --force-recreate {.compose-service|the Compose service}
+        run-on: the container host
+        warning: files outside the container's volumes are lost.
       - prevent: Upgrade the image to 0.22.21 or later, which no longer exits.
     samples:
       match: ['ERROR: refusing to clobber non-empty Ziti identity file anna.json with contents of env var ZITI_IDENTITY_JSON!']
@@ -173,24 +176,29 @@ signatures:
     steps:
       - check: Find the container's user and volume.
         command: docker inspect {.container} | grep -E '"(User|Source|Destination)"'
+        expect: a UID, and the volume's host path as `Source`. `sudo ls -ldn` on that path shows its owner.
         run-on: the container host
-      - repair: >-
-          If that user does not own the volume shown as `Source`, stop the container and change the owner. For
-          ziti-host, use 65534 instead of 2171.
-        command: docker stop {.container} && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
+      - case: that user does not own the volume
+        repair: Stop the container and change the owner. For ziti-host, use 65534 instead of 2171.
+        command: docker stop {.container} && docker run --rm -v {.volume|the Source path}:/data busybox chown -R 2171:2171 /data
         run-on: the container host
         warning: >-
           this changes the owner of everything in the volume, so use it only on a directory dedicated to this
           container.
         risky: true
-      - repair: If SELinux is denying access, add `:Z` to the volume in the Compose file.
+      - case: SELinux is denying access
+        repair: Add `:Z` to the volume in the Compose file.
         run-on: the container host
         warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
-      - repair: >-
-          If Kubernetes storage ignores `fsGroup`, make UID 2171 the owner of the volume's directory on that storage.
+      - case: Kubernetes storage ignores `fsGroup`
+        repair: Make UID 2171 the owner of the volume's directory on that storage.
         if: {platform: kubernetes}
       - repair: Start the container.
         command: docker compose up -d
+        run-on: the container host
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
         run-on: the container host
 
   - id: container-mounts-folder-for-file
@@ -231,13 +239,15 @@ signatures:
       - cause: The host is an LXC container or a NAS without TUN support.
         check: run `systemd-detect-virt`.
     steps:
-      - repair: Load the `tun` module and start the container.
+      - case: the container only hosts services
+        repair: Use the `openziti/ziti-host` image, which needs no TUN device.
+        run-on: the container host
+      - case: otherwise
+        repair: Load the `tun` module and start the container.
         command: sudo modprobe tun && docker compose up -d
         run-on: the container host
-      - prevent: Configure the `tun` module to load at boot.
+      - prevent: If you loaded the `tun` module, configure it to load at boot.
         command: echo tun | sudo tee /etc/modules-load.d/tun.conf
-        run-on: the container host
-      - repair: If the container only hosts services, use the `openziti/ziti-host` image, which needs no TUN device.
         run-on: the container host
 
   - id: container-unhealthy-blocks-others
@@ -280,6 +290,7 @@ signatures:
     steps:
       - investigate: Read the failed service's log.
         command: docker compose logs {.service}
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the container host
       - repair: Fix the error and rerun Compose.
         command: docker compose up -d
@@ -329,15 +340,18 @@ signatures:
       - check: Check the existing container's status.
         command: docker ps -a --filter name={container}
         run-on: the container host
-      - repair: If it is stopped and you want to keep it, start it.
-        command: docker start {container}
-        run-on: the container host
-      - check: If you want to replace it, first confirm that its data is in a volume.
+      - check: Check whether its data is in a volume.
         command: docker inspect {container} | grep -E '"(Source|Destination)"'
+        expect: the data directory as a `Destination`.
         run-on: the container host
         warning: >-
           if no mount covers the data directory, save it with `docker cp` before removing anything.
-      - repair: If its data is in a volume, remove the old container, then start the new one with the same volume.
+      - case: it is stopped and you want to keep it
+        repair: Start it.
+        command: docker start {container}
+        run-on: the container host
+      - case: you want to replace it and its data is in a volume
+        repair: Remove the old container, then start the new one with the same volume.
         command: docker rm {.old-container|the name of the old container}
         run-on: the container host
         warning: >-
@@ -411,14 +425,16 @@ signatures:
       - check: List Docker networks and host routes.
         command: 'docker network ls; @show-routes'
         run-on: the container host
-      - repair: If networks from earlier projects are using the ranges, remove the unused networks.
+      - case: networks from earlier projects are using the ranges
+        repair: Remove the unused networks.
         command: docker network prune
         run-on: the container host
         warning: >-
           stopped containers lose their networks too. Start them with `docker compose up -d --force-recreate`, which
           keeps only the data in their volumes.
         risky: true
-      - repair: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
+      - case: a VPN claims the ranges
+        repair: Start the containers before it, or set a free `subnet` in the Compose file.
         run-on: the container host
 
   - id: quickstart-containers-failed

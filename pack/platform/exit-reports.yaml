@@ -36,10 +36,14 @@ signatures:
     steps:
       - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{.at|the affected host}'
         for: stopped
       - investigate: Check the kernel log for an OOM kill.
         command: sudo journalctl _TRANSPORT=kernel --grep oom
+        expect: >-
+          a `Killed process` line that names the process. Without one, a user or a supervisor probably sent the
+          signal.
         run-on: the host
     samples:
       match:
@@ -68,6 +72,7 @@ signatures:
     steps:
       - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{.at|the affected host}'
         for: stopped
       - prevent: If the crash recurs, upgrade to the latest version.

@@ -142,7 +142,9 @@ signatures:
         if: {text: ['yaml: line', 'yaml: unmarshal']}
       - cause: The setting in square brackets is missing.
         if: {text: ['] is required', 'must provide [']}
-    remedy: Fix the problem in the panic message. For a port conflict, find the process with `ss -ltnp`.
+    steps:
+      - repair: Fix the problem in the panic message. For a port conflict, find the process with `ss -ltnp`.
+        recipe: inner-error
     samples:
       match:
         - "panic: listen tcp 127.0.3.1:6262: bind: address already in use\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
@@ -201,7 +203,9 @@ signatures:
       of the preceding line.
     causes:
       - The error in the preceding line was fatal; at startup, it usually concerns the database or Raft files.
-    remedy: Fix the error in the preceding line.
+    steps:
+      - repair: Fix the error in the preceding line.
+        recipe: inner-error
     samples:
       match:
         - |-
@@ -249,13 +253,16 @@ signatures:
       - repair: Back up the data directory, then restart the controller.
       - check: If the crash recurs in a cluster, check that the other members have a leader.
         command: '@cluster list'
-        run-on: another member, as root
-      - repair: If they do, reset this controller and rejoin it.
+        expect: one row with true in the LEADER column.
+        run-on: another member
+      - case: the crash recurs and the other members have a leader
+        repair: Reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
-      - repair: If the crash recurs on the only controller, restore its latest backup.
+      - case: the crash recurs on the only controller
+        repair: Restore its latest backup.
         command: zlog rules show database-corrupt
         warning: all changes since the backup will be lost.
         risky: true
@@ -325,7 +332,8 @@ signatures:
     steps:
       - check: Check whether the other members are still running and have a leader.
         command: '@cluster list'
-        run-on: another member, as root
+        expect: one row with true in the LEADER column.
+        run-on: another member
       - repair: If they have a leader and only this controller crashes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
@@ -370,7 +378,8 @@ signatures:
       - investigate: Look for storage errors just before the panic, and fix any disk problem.
       - check: If the panic recurs on a healthy disk, check that the other members have a leader.
         command: '@cluster list'
-        run-on: another member, as root
+        expect: one row with true in the LEADER column.
+        run-on: another member
       - repair: If they do, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.

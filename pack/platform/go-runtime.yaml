@@ -226,7 +226,7 @@ signatures:
       A goroutine has been waiting for {minutes|many} minutes in {crash.function|the function shown in the stack trace},
       which should return almost immediately.
     steps:
-      - repair: Restart the process to clear the deadlock.
+      - repair: Keep this dump, and restart the process to clear the deadlock.
         warning: this drops its connections until clients reconnect.
       - prevent: Upgrade to the latest version, since a deadlock is a bug.
       - prevent: If that version also hangs in {crash.function|the same function}, report it with the full dump.

@@ -22,16 +22,20 @@ signatures:
       - cause: The value is not `standalone`, `cluster-init`, `cluster-join` or `cluster-migrate`.
         if: {text: [invalid cluster mode]}
     steps:
-      - repair: If this is a new installation, set `cluster.mode`, rerun the command and skip the remaining steps.
-      - repair: Save the release's current values.
+      - case: this is a new installation
+        repair: Set `cluster.mode` and rerun the command.
+      - case: the release exists
+        repair: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
-      - repair: Back up the database before the upgrade migrates it.
+      - case: the release exists
+        repair: Back up the database before the upgrade migrates it.
         command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db --app-type controller
         warning: >-
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n <namespace> exec
           deploy/ziti-controller -c ziti-controller -- cat <file> > copy.db`.
-      - repair: >-
+      - case: the release exists
+        repair: >-
           Add `mode: standalone` under `cluster:` for an existing standalone controller, and upgrade with that file
           instead of `--reuse-values`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
@@ -80,17 +84,18 @@ signatures:
         check: run `helm -n <namespace> get values <release>`.
       - cause: The value has not been set yet for a new installation.
     steps:
-      - repair: If the release exists, save its current values.
+      - case: the release exists
+        repair: Save its current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
         warning: the file can contain passwords and tokens.
-      - repair: Rerun the command with that file.
+      - case: the release exists
+        repair: Rerun the command with that file.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f saved-values.yaml
         warning: >-
           do not just set an arbitrary address. It would not match the certificates, and all your other values would
           be lost.
-      - repair: >-
-          For a new installation, set `clientApi.advertisedHost` to the controller's permanent DNS name and rerun the
-          command.
+      - case: otherwise
+        repair: Set `clientApi.advertisedHost` to the controller's permanent DNS name and rerun the command.
 
   - id: chart-token-missing
     title: Helm chart requires an enrollment token or identity
@@ -167,7 +172,7 @@ signatures:
         warning: >-
           trust-manager is cluster-wide and reads from only one namespace. If it is already installed, changing that
           can break its other users.
-      - repair: Rerun the Helm command for the controller.
+      - confirm: Rerun the Helm command for the controller, and confirm that it succeeds.
 
   - id: certificates-owned-by-nobody
     title: cert-manager install conflicts with existing CRDs
@@ -185,18 +190,23 @@ signatures:
       - cause: The cluster already runs cert-manager under another release name.
         check: run `kubectl get deployment -A | grep cert-manager`.
     steps:
-      - repair: If cert-manager already runs separately from the controller chart, use it and skip the remaining steps.
-      - repair: Back up all certificates and keys.
+      - case: cert-manager already runs separately from the controller chart
+        repair: Use that installation.
+      - case: the controller chart installed it
+        repair: Back up all certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: >-
           do not delete the CRDs; that deletes every Certificate in the cluster. Protect the backup, which contains
           private keys.
-      - repair: Download the chart to get its ownership migration script.
+      - case: the controller chart installed it
+        repair: Download the chart to get its ownership migration script.
         command: helm pull openziti/ziti-controller --untar
-      - repair: Run the script with the names and namespaces of the new releases.
+      - case: the controller chart installed it
+        repair: Run the script with the names and namespaces of the new releases.
         command: CM_NAMESPACE=cert-manager CM_RELEASE_NAME=cert-manager TM_NAMESPACE=cert-manager TM_RELEASE_NAME=trust-manager ZITI_NAMESPACE={.namespace} bash ziti-controller/files/chown-cert-manager.bash
         run-on: a host with kubectl access
-      - repair: Install cert-manager and trust-manager under those names.
+      - case: the controller chart installed it
+        repair: Install cert-manager and trust-manager under those names.
 
   - id: certificate-helper-not-ready
     title: cert-manager or trust-manager webhook is not responding
@@ -248,13 +258,14 @@ signatures:
     steps:
       - check: Check the status of the Bundle. If trust-manager is not installed, see `chart-needs-cert-manager`.
         command: kubectl describe bundles.trust.cert-manager.io
-      - repair: >-
-          If the trust namespace is wrong, correct it, keeping the chart version shown by `helm -n cert-manager list`.
+      - case: the trust namespace is wrong
+        repair: Correct it, keeping the chart version shown by `helm -n cert-manager list`.
         command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the chart version} --reuse-values --set app.trust.namespace={.namespace}
         warning: >-
           trust-manager reads from only one namespace, so other bundles with sources in the old one will stop
           updating.
-      - repair: If the pod's namespace is missing a label that `ctrlPlaneCasBundle.namespaceSelector` requires, add it.
+      - case: the pod's namespace is missing a label that `ctrlPlaneCasBundle.namespaceSelector` requires
+        repair: Add it.
         command: kubectl label namespace {.other-namespace|the namespace of the pod} {.key}={.value}
       - confirm: Wait up to two minutes for the pod to start.
         command: kubectl -n {.namespace} get pods -w
@@ -314,6 +325,7 @@ signatures:
           and clients may stop trusting the controller.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: certificate-issuer-not-usable
     title: cert-manager issuer is not usable

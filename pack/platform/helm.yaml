@@ -81,14 +81,13 @@ signatures:
       - check: If {helm-release|the release} is a controller, check that it is running after the rollback.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
         for: not uninstalled
-      - repair: >-
-          If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
-          readiness failure.
+      - case: the controller logs `Unsupported edge datastore version`
+        repair: Upgrade again without `--atomic` and fix the readiness failure.
         command: helm -n {.namespace} upgrade {.controller-release|the Helm release of the controller} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the volume or the database. See `older-program-on-newer-database`.
         for: not uninstalled
-      - repair: >-
-          Otherwise, fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.
+      - case: otherwise
+        repair: Fix the error and rerun the command without `--atomic`, so that failed pods remain to inspect.
         for: not uninstalled
       - repair: Fix the error and install again without `--atomic`, so that failed pods remain to inspect.
         for: uninstalled

@@ -43,8 +43,10 @@ signatures:
     steps:
       - investigate: Read the previous container's log.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
       - investigate: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
+        expect: a reason under `Last State`, such as `OOMKilled`.
       - repair: >-
           Restart the deployment once the cause is fixed, to skip the backoff. For `ziti-edge-tunnel`, replace
           `deployment` with `daemonset`.
@@ -52,6 +54,7 @@ signatures:
         warning: do not delete the pod's PVC; its data would be lost.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: pod-image-cannot-be-loaded
     title: Pod cannot pull its image (ImagePullBackOff)
@@ -76,15 +79,18 @@ signatures:
     steps:
       - check: Read the pull error in the pod's events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -20
-      - repair: If `image.tag` is wrong, correct or remove it and upgrade.
+        expect: '`not found` for a wrong tag, or a DNS error or timeout for an unreachable registry.'
+      - case: '`image.tag` is wrong'
+        repair: Correct or remove it and upgrade.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: do not downgrade a controller; an older version cannot open the newer database.
-      - repair: >-
-          If the registry is reachable only through the tunneler, load the image onto the node manually or roll back.
+      - case: the registry is reachable only through the tunneler
+        repair: Load the image onto the node manually or roll back.
         command: helm -n {.namespace} rollback {.release|the Helm release}
         warning: roll back only the tunneler's release; a rolled-back controller may not open its database.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: pod-killed-for-memory
     title: Pod was OOMKilled
@@ -147,17 +153,18 @@ signatures:
     steps:
       - check: Find out why provisioning failed.
         command: kubectl get storageclass; kubectl -n {.namespace} get pvc; kubectl -n {.namespace} describe pvc
-      - repair: >-
-          If this is a new installation without a suitable storage class, set `persistence.storageClass`
-          (`pvc.storageClass` for the tunneler), delete the unbound PVC and upgrade.
+        expect: the reason under the pending claim's Events.
+      - case: this is a new installation without a suitable storage class
+        repair: >-
+          Set `persistence.storageClass` (`pvc.storageClass` for the tunneler), delete the unbound PVC and upgrade.
         command: kubectl -n {.namespace} delete pvc {.name|the unbound PVC}
         warning: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
         risky: true
-      - repair: >-
-          If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
-          `secret.existingSecretName`, which disables certificate renewal.
+      - case: a multi-node tunneler has no `ReadWriteMany` storage
+        repair: Supply an enrolled identity with `secret.existingSecretName`, which disables certificate renewal.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: volume-waits-for-pod
     title: PVC is waiting for its first consumer
@@ -191,11 +198,13 @@ signatures:
     steps:
       - check: Find the old pod and its node.
         command: kubectl -n {.namespace} get pods -o wide; kubectl get nodes
-      - repair: If the old pod is still running, scale its deployment to 0 and back. A deleted pod would be recreated.
+        expect: a second pod of the deployment. If its node is `NotReady`, find out whether the node is powered off.
+      - case: the old pod is still running
+        repair: Scale its deployment to 0 and back. A deleted pod would be recreated.
         command: kubectl -n {.namespace} scale --replicas=0 deployment/{.deployment|the deployment name} && kubectl -n {.namespace} wait --for=delete pod/{.old-pod} --timeout=120s; kubectl -n {.namespace} scale --replicas=1 deployment/{.deployment|the deployment name}
         warning: this drops connections through that pod.
-      - check: If the old pod's node is down, confirm that the node is powered off.
-      - repair: If the node is powered off, force-delete the old pod.
+      - case: you have confirmed that the node is powered off
+        repair: Force-delete the old pod.
         command: kubectl -n {.namespace} delete pod {.old-pod} --force --grace-period=0
         warning: >-
           do not force-delete if the node may only be partitioned; two controllers could write to the same database
@@ -203,6 +212,7 @@ signatures:
         risky: true
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
     see-also: See the known bug openziti/helm-charts#357.
 
   - id: pod-finds-no-node
@@ -238,6 +248,7 @@ signatures:
         warning: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: secret-lacks-a-key
     title: Kubernetes secret is missing a required key
@@ -271,6 +282,7 @@ signatures:
         for: not admin-user
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: pod-forbidden-by-policy
     title: Pod violates the namespace's PodSecurity policy
@@ -290,13 +302,15 @@ signatures:
       - cause: The namespace enforces the `baseline` or `restricted` level.
         check: run `kubectl get namespace <namespace> --show-labels`.
     steps:
-      - repair: >-
-          If you only host services, use the `ziti-host` chart, which needs no network privileges. At the `restricted`
-          level, supply an enrolled identity with `secret.existingSecretName` to omit its root init container.
-      - repair: >-
-          For a controller or router, set the listed fields in the chart's `securityContext` or `podSecurityContext`.
       - check: Check whether the rejected pod is a `ziti-edge-tunnel` that must intercept traffic on its node.
-      - repair: If it is, put it in a dedicated namespace and label that `privileged`.
+      - case: you only host services
+        repair: >-
+          Use the `ziti-host` chart, which needs no network privileges. At the `restricted` level, supply an enrolled
+          identity with `secret.existingSecretName` to omit its root init container.
+      - case: the pod is a controller or router
+        repair: Set the listed fields in the chart's `securityContext` or `podSecurityContext`.
+      - case: the tunneler must intercept traffic
+        repair: Put it in a dedicated namespace and label that `privileged`.
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
         warning: any pod in this namespace can then take over its node, so run nothing else there.
         risky: true
@@ -390,8 +404,10 @@ signatures:
         command: kubectl -n {.namespace} get pod {.pod}
       - check: If it has not, read the log of the container's last run. Omit `--previous` if it has never restarted.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
     samples:
       match: ['{"level":"warning","msg":"Readiness probe failed: Error: no processes found matching filter"}']
 
@@ -411,6 +427,7 @@ signatures:
       - repair: Create the missing object, or correct its name in the Helm values. Kubernetes retries the mount.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
     samples:
       match: ['{"level":"warning","msg":"MountVolume.SetUp failed for volume \"identity\" : secret \"router-identity\" not found"}']
 
@@ -429,6 +446,7 @@ signatures:
         command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
     samples:
       match: ['{"level":"warning","msg":"Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox"}']
 
@@ -457,16 +475,17 @@ signatures:
     steps:
       - investigate: Read the `cluster-init` container's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
-      - repair: If it failed, restart the pod to rerun the remaining steps.
+      - case: the password is wrong
+        repair: Restore it in the secret, base64-encoded (`printf %s <password> | base64`), and restart the pod.
+        command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
+      - case: it failed for another reason
+        repair: Restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
-      - repair: >-
-          If the password is wrong, restore it in the secret, base64-encoded (`printf %s <password> | base64`), and
-          restart the pod.
-        command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: controller-pod-not-ready-answers
     title: Controller pod is failing its readiness probe
@@ -494,6 +513,7 @@ signatures:
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: controller-pod-makes-new-database
     title: Controller pod is initializing a new, empty database
@@ -521,17 +541,21 @@ signatures:
       - repair: If a network existed before, stop the controller to prevent writes to the empty database.
         command: kubectl -n {.namespace} scale deployment ziti-controller --replicas=0
         impact: stop
-      - check: If switching to `cluster-init` caused this, find the last revision before the switch.
+      - case: switching to `cluster-init` caused this
+        check: Find the last revision before the switch.
         command: helm -n {.namespace} history {.release|the Helm release}
-      - repair: Roll back to that revision to use the old database.
+      - case: switching to `cluster-init` caused this
+        repair: Roll back to that revision to use the old database.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
         warning: >-
           anything created in the new database is not carried over. To migrate later, move /persistent/raft aside and
           use `cluster.mode: cluster-migrate`, or the old data will not be imported.
-      - check: If the mode did not change, look for the old volume. A Released volume still has its data.
+      - case: the mode did not change
+        check: Look for the old volume. A Released volume still has its data.
         command: kubectl get pv; kubectl get pvc -A
         warning: do not delete any PV or PVC; it may hold the only copy of the data.
-      - repair: >-
+      - case: the mode did not change
+        repair: >-
           Set `persistence.existingClaim` to the PVC with the data, and upgrade. For a Released volume, first remove
           its `claimRef` and create a PVC that names it in `volumeName`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
@@ -579,9 +603,11 @@ signatures:
       - cause: The two controllers have certificates from different root CAs.
         check: the error mentions `x509` or `bad certificate`.
     steps:
-      - repair: >-
-          Correct the cause that the error names, then run the command again. In Kubernetes, restart the pod instead.
+      - repair: Correct the cause that the error names.
+        recipe: inner-error
+      - repair: Run the command again. In Kubernetes, restart the pod instead.
         warning: do not initialize the joining controller; that would bootstrap a second cluster.
+        for: any
     samples:
       match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
 
@@ -603,21 +629,24 @@ signatures:
     steps:
       - investigate: Read the migration job's log. If a different job failed, read its log instead and stop here.
         command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
-      - check: Find the last standalone revision and its chart version, if you need to restore service now.
+      - check: >-
+          Find the last standalone revision and its chart version, and check in the earlier values whether the release
+          has ever run as `cluster-init`.
         command: helm -n {.namespace} history {.release|the Helm release}
-      - repair: Roll back to that revision.
+        expect: one row per revision. `helm get values --revision <number>` shows its values.
+      - case: you need to restore service now
+        repair: Roll back to that revision.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
         warning: >-
           roll back only to the same chart version, because an older controller may not open the database. Do not roll
           back after running as `cluster-init`; later changes would be lost.
-      - check: >-
-          To retry instead of rolling back, first check in the release's earlier values that it has never run as
-          `cluster-init`.
-      - repair: If it never has, move the failed attempt's data directory aside, or the old data will not be imported.
+      - case: the release has never run as `cluster-init`
+        repair: Move the failed attempt's data directory aside, or the old data will not be imported.
         command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
         warning: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
         risky: true
-      - repair: Then delete the failed job and rerun the upgrade with `cluster-migrate`.
+      - case: the release has never run as `cluster-init`
+        repair: Delete the failed job and rerun the upgrade with `cluster-migrate`.
         command: kubectl -n {.namespace} delete job ziti-controller-migrate
         warning: delete only the job, not the PVC, which holds the database.
         risky: true
@@ -638,12 +667,14 @@ signatures:
       - cause: The node keeps the socket at a different path.
         check: run `ls -la /run/dbus/ /var/run/dbus/` on the node.
     steps:
-      - repair: If the node has the socket at a different path, such as /run/dbus/system_bus_socket, set that path.
+      - case: the node has the socket at a different path, such as /run/dbus/system_bus_socket
+        repair: Set that path.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
-      - repair: >-
-          If the node has no D-Bus, set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
+      - case: the node has no D-Bus
+        repair: Set `systemDBus.enabled=false` and make the tunneler the node's first nameserver.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: miniziti-name-not-found
     title: miniziti hostnames do not resolve

@@ -18,8 +18,16 @@ signatures:
         - {field: msg, regex: '(?:loading shared library|Library not loaded:) ([^\s:]+)'}
     meaning: The program or the SDK's native library needs {library|a library}, which the dynamic loader could not load.
     steps:
-      - repair: >-
-          Install the system package that provides {library|the missing library}. In a container, add it to the image.
+      - check: >-
+          Find the package that provides {library|the missing library}. On Debian or Ubuntu, install `apt-file` and
+          run `sudo apt-file update` first; with RPM, use `dnf provides`.
+        command: apt-file search {library|the library}
+        expect: the package's name before the colon.
+        run-on: the affected host
+      - repair: Install that package. In a container, add it to the image.
+        command: sudo apt install {.library-package|its name}
+        run-on: the affected host
+      - confirm: Start the program, and confirm that it stays up.
 
   - id: shared-library-too-old
     title: 'Process cannot start: the C library (glibc) is too old'
@@ -34,9 +42,13 @@ signatures:
       The program was built against {needed|a library version}, which the system or container image does not
       have.
     steps:
-      - repair: >-
-          In a container, use a different image tag. On a host, install the package for this distribution, or move to a
-          newer system.
+      - case: the program came with a container image
+        repair: Use a different image tag, preferably a later one, and recreate the container.
+      - case: otherwise
+        repair: >-
+          Install the package built for this distribution and release, or move to a newer system. `ldd --version`
+          shows the system's glibc version.
+      - confirm: Start the program, and confirm that it stays up.
 
   - id: shared-library-symbol-missing
     title: 'Process cannot run: a shared library is missing a symbol'
@@ -73,11 +85,23 @@ signatures:
         cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.
         if: {text: [YAML parse error on]}
     steps:
-      - check: Run the same command with `helm template --debug`, and read the line that the error names.
+      - check: Render the chart with your values, and read the line that the error names.
+        command: helm template --debug openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        expect: the invalid YAML, under a `Source` comment that names the template.
         for: yaml-parse-error
-      - repair: If your values are not at fault, use another version of the chart.
+      - case: that line comes from your values
+        repair: Correct the value's type or indentation.
+        for: yaml-parse-error
+      - case: otherwise
+        repair: Use another version of the chart. `helm search repo openziti --versions` lists them.
+        warning: do not downgrade an existing controller; an older version may not open its database.
         for: yaml-parse-error
       - check: Check the state of the release.
         command: helm list --all-namespaces --deployed --failed --pending
+        expect: '`failed` or `pending` if Helm had begun to apply the release.'
+        for: not yaml-parse-error
       - check: Check the recent events in the release's namespace.
         command: kubectl -n {.namespace|the namespace of the release} get events --sort-by=.lastTimestamp
+        expect: a Warning that names the failing object and the reason.
+        for: not yaml-parse-error
+      - confirm: Rerun the Helm command, and confirm that it reports `deployed`.

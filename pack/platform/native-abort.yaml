@@ -41,10 +41,10 @@ signatures:
     steps:
       - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{.at|the affected host}'
         for: stopped
-      - prevent: Upgrade to the latest version.
-      - prevent: If that version also aborts, report the message and the log lines before it.
+      - prevent: Upgrade to the latest version. If that also aborts, report the message and the log lines before it.
     samples:
       match:
         - '{"level":"error","msg":"crypto/mem.c:77: OpenSSL internal error: refcount error"}'

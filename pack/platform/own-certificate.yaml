@@ -15,14 +15,26 @@ signatures:
       A controller or router advertises or listens on {host|an address}, but its own certificate is not valid for that
       name. A missing advertised address prevents startup in 1.4.0 and later.
     steps:
-      - check: Find {host|the address} in the configuration, and correct it if it is a mistake.
-      - repair: >-
-          If the address is correct and is not a public name, reissue the certificate with it. For a controller, see
-          `zlog rules show recipe-controller-certificate`. For a router, add it to `edge.csr.sans` and re-enroll.
+      - check: Find {host|the address} in the configuration.
+      - case: the address is a mistake
+        repair: Correct it.
+      - case: it is a public name, such as that of a WebSocket listener
+        repair: Add a certificate for it to the `identity` section.
+        write: |
+          alt_server_certs:
+            - server_cert: <fullchain-file>
+              server_key: <key-file>
+      - case: this is a controller
+        repair: Reissue its certificate with the address.
+        command: zlog rules show recipe-controller-certificate
         warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
         risky: true
-      - repair: >-
-          If it is a public name, such as that of a WebSocket listener, add a certificate for it to `alt_server_certs`.
+      - case: this is a router
+        repair: Add the address to `edge.csr.sans` and re-enroll the router.
+        command: zlog rules show recipe-enrol-router
+        warning: keep the other SANs. Re-enrolling invalidates the router's current certificate.
+        risky: true
+      - confirm: Start the process, and confirm that it no longer logs this error.
     samples:
       match:
         - '{"msg":"identity is not valid for provided host: [edge.test]. is valid for: [localhost]"}'

@@ -73,11 +73,11 @@ signatures:
       - repair: Finish the upgrade, keeping your versions of the files.
         command: sudo dpkg --force-confdef --force-confold --configure -a
         run-on: the host
-      - confirm: Confirm that the service is running.
-        command: systemctl status ziti-controller ziti-router
-        run-on: the host
       - check: Compare each modified file with its `.dpkg-dist` counterpart.
         command: ls -l /opt/openziti/etc/*/*.dpkg-dist /etc/systemd/system/ziti-*.service.d/*.dpkg-dist
+        run-on: the host
+      - confirm: Confirm that the service is running.
+        command: systemctl status ziti-controller ziti-router
         run-on: the host
     see-also: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
 

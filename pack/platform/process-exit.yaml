@@ -33,6 +33,7 @@ signatures:
     steps:
       - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{.at|the affected host}'
         for: [stopped, not debugger]
       - repair: If the program should be running and is not, start it. # it may be a command, and not a service
@@ -56,6 +57,7 @@ signatures:
     steps:
       - restore: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{.at|the affected host}'
         for: stopped
       - investigate: >-
@@ -180,10 +182,25 @@ signatures:
     causes:
       - The open file limit is too low for the number of routers and clients.
       - The process is leaking file descriptors, if the count grows steadily.
-    remedy: >-
-      Compare `grep 'open files' /proc/<pid>/limits` with `ls /proc/<pid>/fd | wc -l`. The controller and router
-      packages already allow 65535, so look for a leak with `ss -tnp` if that is reached. If the limit is lower, raise
-      `LimitNOFILE` in the systemd unit and restart.
+    steps:
+      - check: Compare the process's limit with its number of open files.
+        command: grep 'open files' /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
+        expect: a count near the limit. The controller and router packages allow 65535.
+        run-on: the affected host
+      - case: the limit is lower than that
+        repair: Raise it in the systemd unit.
+        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Service]
+          LimitNOFILE=65535
+        run-on: the affected host
+      - case: otherwise
+        repair: Look for a leak, and stop or upgrade the peer that holds most of the connections.
+        command: sudo ss -tnp
+      - repair: Restart the process.
+        command: '@restart {.unit|the systemd unit, such as ziti-router}'
+        run-on: the affected host
+        warning: this drops its connections until clients reconnect.
     samples:
       match:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
@@ -209,7 +226,14 @@ signatures:
         if: {text: [too many open files]}
       - cause: The operating system returned another error, such as a lack of memory or socket buffers.
         if: {not-text: [too many open files]}
-    remedy: Restart the process to reopen the port, and fix the logged error so that it does not recur.
+    steps:
+      - repair: >-
+          Fix the logged error so that it does not recur. For `too many open files`, see `zlog rules show
+          fd-exhausted`.
+        recipe: inner-error
+      - repair: Restart the process to reopen the port.
+        warning: this drops its remaining connections.
+        for: any
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: accept4: too many open files","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:289","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"error","msg":"accept failed, exiting","time":"2026-11-22T19:49:19.934Z"}'
@@ -225,7 +249,10 @@ signatures:
     meaning: The error names the `web` entry that could not be started.
     causes:
       - That entry has several default APIs, which happens when it lists `edge-client` twice.
-    remedy: Correct the named `web` entry as the error describes, then start the process.
+    steps:
+      - repair: Correct the named `web` entry as the error describes.
+        recipe: inner-error
+      - confirm: Start the process, and confirm that it stays up.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:149","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run","level":"fatal","msg":"error starting xweb server for client-management: could not listen","time":"2026-11-22T19:49:19.934Z"}'
@@ -262,8 +289,8 @@ signatures:
         run-on: the controller's host
       - repair: If the count keeps increasing, save a goroutine dump for a bug report. The third failure also logs one.
         command: '@agent stack -t controller > /var/tmp/stack.txt'
-        run-on: the controller's host, as root
-      - repair: Restart the controller after saving the dump.
+        run-on: the controller's host
+      - repair: If you saved a dump, restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication and new connections fail during the restart; established connections stay up.
@@ -291,13 +318,14 @@ diagnoses:
     remedy:
       - repair: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{node}'
         for: [not zrok, stopped]
-      - prevent: If the panic recurs, upgrade to the latest version.
-        warning: do not delete or replace data to make it start. Data is rarely the cause.
       - investigate: >-
-          Search {end.tracker|the program's issue tracker} for the message and {end.crash.called|the first function}.
-          If there is no match, open an issue with the full stack trace and version.
+          Search {end.tracker|the program's issue tracker} for the panic message and `{end.crash.called|the first
+          function}`. If there is no match, open an issue with the full stack trace and version.
+      - prevent: If the panic recurs, upgrade to the version with the fix, or else to the latest version.
+        warning: do not delete or replace data to make it start. Data is rarely the cause.
     confirm:
       - command: journalctl -u 'ziti*'
         expect: '`status=2/INVALIDARGUMENT` at the time of the panic'
@@ -327,11 +355,15 @@ diagnoses:
     remedy:
       - repair: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{node}'
         for: stopped
       - investigate: >-
-          For SIGQUIT or SIGABRT, find out who sent it; otherwise, report the dump. The dump shows what the process
-          was doing.
+          Check the system journal for who sent the signal. For any signal but SIGQUIT or SIGABRT, report the dump as
+          a bug instead.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: a `kill` command run with sudo, a login or a watchdog timeout just before the exit.
+        machine: '{node}'
       - prevent: Use `ziti agent stack` for future dumps, which leaves the process running.
     confirm:
       - command: sudo journalctl -u 'ziti*'
@@ -415,12 +447,20 @@ diagnoses:
     summary: '{node} exited {loop.times} times, each time within minutes of its startup, and dropped its connections.'
     cause: A process that is stopped in the normal way logs its shutdown.
     remedy:
+      - investigate: Read the exit status in systemd or the container runtime.
+        command: sudo journalctl -u 'ziti*' --grep 'Main process exited'
+        expect: '`9/KILL` (137 in a container) for SIGKILL, and `11/SEGV` or `6/ABRT` for a crash.'
+        run-on: '{node}'
       - investigate: Check for OOM kills and segmentation faults.
         command: sudo journalctl -k --grep 'oom|segfault'
+        expect: a line that names the process, if the kernel ended it.
         run-on: '{node}'
-      - investigate: Read the exit status in systemd or the container runtime. Status 137 or `9/KILL` means SIGKILL.
-        command: systemctl status 'ziti*'
-        run-on: '{node}'
+      - case: the OOM killer ended the process
+        prevent: Add memory, or raise the service's `MemoryMax` or the container's limit.
+      - case: the process crashed
+        prevent: Upgrade it, and report the crash if it recurs.
+      - case: otherwise
+        prevent: Correct the liveness probe, watchdog or scheduled script that kills it.
     confirm:
       - command: systemctl status 'ziti*'
         expect: a recent start, if systemd runs the process
@@ -481,6 +521,9 @@ diagnoses:
     remedy:
       - investigate: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot
+        expect: >-
+          an OOM kill that names ziti, or a boot at that time. With neither, a user or a supervisor probably killed
+          it.
         run-on: '{node}'
         for: not resolved
       - restore: If the controller is still down, start it.
@@ -491,6 +534,9 @@ diagnoses:
         for: stopped
       - investigate: Check the system journal for an OOM kill or a reboot.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: >-
+          `Out of memory` if the controller needs more memory, or a new boot if the host failed. `status=9/KILL` alone
+          means that a user or a supervisor killed it.
         machine: '{node}'
         for: resolved
     confirm:

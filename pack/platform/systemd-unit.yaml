@@ -44,13 +44,13 @@ signatures:
         command: systemctl cat {.unit|the systemd unit, such as ziti-router} | grep ExecStart
         run-on: the host
         for: not permission-denied or exec-format-error
-      - repair: >-
-          If /usr/bin/ziti or /opt/openziti/bin/ziti is missing, reinstall the same version of the `openziti` package.
-          With dnf, run `sudo dnf reinstall openziti`.
+      - case: /usr/bin/ziti or /opt/openziti/bin/ziti is missing
+        repair: Reinstall the same version of the `openziti` package. With dnf, run `sudo dnf reinstall openziti`.
         command: sudo apt install --reinstall "$(dpkg-query -W openziti | tr '\t' =)"
         run-on: the host
         for: not permission-denied or exec-format-error
-      - repair: If the path is outdated, correct the unit file and start the service.
+      - case: the path is outdated
+        repair: Correct the unit file and start the service.
         command: sudo systemctl daemon-reload && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         for: not permission-denied or exec-format-error
@@ -88,12 +88,13 @@ signatures:
       - check: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
         command: uname -m
         run-on: the host
-      - repair: >-
-          If this is a container, remove any platform override, pull the image for this architecture and recreate it.
+      - case: this is a container on amd64 or arm64
+        repair: Remove any platform override, pull the image for this architecture and recreate it.
         command: docker pull --platform linux/{arch|amd64 or arm64} {.image} && docker compose up -d
         run-on: the container host
         warning: data outside a volume is lost. Pin the version, because pulling `latest` can upgrade a controller.
-      - repair: Outside a container, or on 32-bit ARM, install the package or binary for this architecture.
+      - case: otherwise
+        repair: Install the package or binary for this architecture.
         run-on: the host
 
   - id: service-folder-missing
@@ -118,11 +119,13 @@ signatures:
       - check: Look up the working directory and check that it exists.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
         run-on: the host
-      - repair: If the directory is missing, mount its volume or move it back.
+      - case: the directory is missing
+        repair: Mount its volume or move it back.
         run-on: the host
         warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
         for: not denied
-      - repair: If the directory exists, allow the service user to enter it and its parents.
+      - case: the directory exists
+        repair: Allow the service user to enter it and its parents.
         run-on: the host
         for: not missing
       - repair: Start the service.
@@ -157,23 +160,22 @@ signatures:
       - check: Find out which directory holds the data.
         command: sudo ls -la /var/lib/{.unit|ziti-controller or ziti-router}/ /var/lib/private/{.unit|ziti-controller or ziti-router}/
         run-on: the host
-      - repair: >-
-          If the directory in /var/lib/private contains only MIGRATED.txt, remove it. The next startup moves the data
-          automatically.
+      - case: the directory in /var/lib/private contains only MIGRATED.txt
+        repair: Remove it. The next startup moves the data automatically.
         command: sudo rm /var/lib/private/{.unit|ziti-controller or ziti-router}/MIGRATED.txt && sudo rmdir /var/lib/private/{.unit|ziti-controller or ziti-router}
         run-on: the host
         warning: if it contains other files, both directories hold data. Back up both before removing anything.
         for: not mount-point
         risky: true
-      - repair: >-
-          If the data is on its own volume, mount it under the same name in /var/lib/private instead and remove the
-          empty mount point.
+      - case: the data is on its own volume
+        repair: Mount it under the same name in /var/lib/private instead and remove the empty mount point.
         command: sudo rmdir /var/lib/{.unit|ziti-controller or ziti-router}
         run-on: the host
         warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
         for: not file-exists
-      - repair: If /var/lib is full or read-only, free some space or make it writable.
+      - case: /var/lib is full or read-only
+        repair: Free some space or make it writable.
         for: not file-exists or mount-point
       - repair: Start the service.
         command: '@start {.unit|ziti-controller or ziti-router}'

@@ -24,10 +24,10 @@ signatures:
     steps:
       - investigate: Find the process's last error before the systemd messages.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the host
-      - repair: If there is an error, fix it.
-        run-on: the host
-      - repair: Clear the failed state and start the service. Raising the limit would not help.
+      - repair: >-
+          Once that error is fixed, clear the failed state and start the service. Raising the limit would not help.
         command: sudo systemctl reset-failed {.unit|the systemd unit, such as ziti-router} && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
 
@@ -54,6 +54,7 @@ signatures:
     steps:
       - investigate: Read the messages before each exit, and fix the error in them.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the host
       - repair: >-
           If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
@@ -81,6 +82,7 @@ signatures:
     steps:
       - investigate: Read the end of the service's log.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the host
 
   - id: service-not-running
@@ -105,6 +107,7 @@ signatures:
     steps:
       - investigate: Read the end of the service's log.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the host
 
   - id: service-ended-with-panic
@@ -159,6 +162,9 @@ signatures:
     steps:
       - investigate: Check the kernel log for an OOM kill.
         command: sudo journalctl _TRANSPORT=kernel --since '1 day ago' | grep -iE 'out of memory|oom-kill'
+        expect: >-
+          a `Killed process` line that names the process. Without one, a user or a supervisor probably sent the
+          signal.
         run-on: the host
       - confirm: Confirm that the service is running again.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
@@ -218,18 +224,22 @@ signatures:
           Add memory to the host or, if the process reached its limit, raise the service's `MemoryMax` or the
           container's limit.
         for: not killed-process
-      - investigate: >-
-          Compare `anon-rss` in the message with the host's memory. A process that used most of it, and far more than
-          usual, is probably leaking and needs an upgrade.
-        command: free -m
+      - investigate: Compare `anon-rss` in the message, the memory that the process held, with the host's total.
+        command: free -k
+        expect: a total far above `anon-rss` if other processes used up the memory.
         run-on: the affected host
         for: [killed-process, not own-limit]
-      - prevent: Otherwise, add memory to the host, or move other workloads elsewhere.
+      - case: the process held far more than usual
+        prevent: Upgrade it, because it is probably leaking. Report the leak if it persists.
+        for: [killed-process, not own-limit]
+      - case: otherwise
+        prevent: Add memory to the host, or move other workloads elsewhere.
         for: [killed-process, not own-limit]
       - investigate: If a controller's or router's memory keeps growing, capture a heap profile for a bug report.
         command: '@agent pprof-heap -o heap.pprof'
-        run-on: its host, as root
+        run-on: its host
         for: any
+        if: {only-for: [controller, router]}
 
   - id: security-module-denied-selinux
     title: SELinux denied access to an OpenZiti process

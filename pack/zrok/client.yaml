@@ -18,18 +18,16 @@ signatures:
       - cause: The account belongs to a different zrok instance.
         check: look at the API endpoint in the error.
     steps:
-      - repair: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
+      - repair: If the instance is self-hosted, set the API endpoint first (`zrok config set` in 1.x).
         command: zrok2 config set apiEndpoint https://{.api|the hostname of the API endpoint}
         run-on: the zrok host
-      - repair: Retry with the account token from the zrok web console, not a share token.
-        command: zrok2 enable {.token|the account token}
-        run-on: the zrok host
-      - check: If the token is correct, check whether the account has reached its environment limit.
-        run-on: in the console
-      - repair: If it has, delete unused environments.
-        run-on: in the console
+      - check: In the zrok web console, copy the account token, and check whether the environment limit is reached.
+      - repair: If the limit is reached, delete unused environments.
         warning: deleting an environment removes all of its shares.
         risky: true
+      - repair: Retry with that account token, not a share token.
+        command: zrok2 enable {.token|the account token}
+        run-on: the zrok host
 
   - id: zrok-enable-failed
     title: zrok enable failed
@@ -103,9 +101,18 @@ signatures:
         for: not connection-refused
       - check: Check that the API is reachable.
         command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
+        expect: an HTTP status line. A reset or a timeout means that the API is down or blocked.
         run-on: the zrok host
         for: not does-not-match
-      - repair: If the endpoint is correct but unreachable, try another network to rule out a firewall or proxy.
+      - case: the endpoint is not your instance's
+        repair: Correct it with `zrok2 config set apiEndpoint <url>` (`zrok` in 1.x).
+        for: not does-not-match
+      - case: the API responds from another network
+        repair: Allow its hostname in this network's firewall, proxy or antivirus software.
+        for: not does-not-match
+        risky: true
+      - case: it responds nowhere
+        repair: Start the zrok controller, or contact its operator.
         for: not does-not-match
 
   - id: zrok-agent-not-running
@@ -137,11 +144,13 @@ signatures:
       - there was a problem creating an invitation! # zrok/cmd/zrok2/invite.go
     meaning: The instance is closed to new users, or the request failed, for example because it needs an invite token.
     steps:
-      - repair: Ask the instance's administrator for an account or an invite token.
-      - repair: If you run the instance, set `ZROK2_ADMIN_TOKEN` and create the account directly.
+      - case: you run the instance
+        repair: Set `ZROK2_ADMIN_TOKEN` and create the account directly.
         command: zrok2 admin create account {.email} {.password}
         run-on: the zrok controller's host
         warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
+      - case: otherwise
+        repair: Ask the instance's administrator for an account or an invite token.
       - confirm: Confirm that the new account can log in to the zrok web console.
 
   - id: zrok-target-not-readable
@@ -155,10 +164,12 @@ signatures:
       - backend mode expects a <target> # zrok/cmd/zrok2/util.go
     meaning: The command's last argument must be the target to share. No share was created.
     steps:
-      - repair: To share a web server, repeat your command with its port or URL, such as `8080`.
+      - case: to share a web server
+        repair: Repeat your command with its port or URL, such as `8080`.
         run-on: the zrok host
         warning: a public share is open to anyone who has its URL.
-      - repair: To share a directory, give its path and add `--backend-mode web`.
+      - case: to share a directory
+        repair: Give its path and add `--backend-mode web`.
         run-on: the zrok host
         warning: anyone who can open the share can read every file in the directory.
 
@@ -177,6 +188,7 @@ signatures:
       zrok was started without a terminal, as under a service manager or in a container, so the share or access ended.
     steps:
       - repair: Add `--headless` to the `zrok share` or `zrok access` command.
+      - confirm: Run the command again, and confirm that it logs the address and keeps running.
     samples:
       match:
         - '{"level":"error","msg":"An error occurred (open /dev/tty: no such device or address)"}'
@@ -264,6 +276,7 @@ signatures:
     steps:
       - check: Check whether this user has a zrok environment directory.
         command: ls -d ~/.zrok2 ~/.zrok
+        expect: neither exists. If you enabled zrok as another user or with another major version, use that one instead.
         run-on: the zrok host, as the user who runs zrok
       - repair: Enable zrok as that user, with the account token from the web console (`zrok enable <token>` in 1.x).
         command: zrok2 enable {.token|the account token}
@@ -332,19 +345,27 @@ signatures:
         for: name-conflict
       - check: Confirm the share token with the share's owner, and that the share is still running.
         for: access-not-found
-      - repair: If the account token was regenerated, run `zrok2 rebase accountToken <token>`.
-        for: unauthorized
-      - check: >-
-          Check that this environment is still listed (use `zrok` in 1.x). If a limit is reached, delete unused shares.
+      - check: Check that this environment is still listed (use `zrok` for `zrok2` in 1.x).
         command: zrok2 overview
+        expect: this host among the environments. Another 401 means that the account token is no longer valid.
         run-on: the zrok host
         for: unauthorized
-      - repair: If the environment is not listed, enable it again.
+      - case: the account token was regenerated
+        repair: Switch to the current token from the web console.
+        command: zrok2 rebase accountToken {.token|the account token}
+        run-on: the zrok host
+        for: unauthorized
+      - case: the environment is not listed
+        repair: Enable it again, with the account token from the web console.
         command: zrok2 disable && zrok2 enable {.token|the account token}
         run-on: the zrok host
         warning: >-
           this deletes all of the environment's shares and accesses, on the server too. Have the account token ready
           first.
+        for: unauthorized
+        risky: true
+      - case: the account has reached a limit
+        repair: Delete unused shares in the web console.
         for: unauthorized
         risky: true
       - check: Check the API endpoint, the environment and its shares (use `zrok` in 1.x).
@@ -376,13 +397,16 @@ signatures:
     steps:
       - check: Find the share that holds the name, and its environment.
         command: zrok2 list names; zrok2 list shares
+        expect: a share token beside the name. The share is stale if no zrok process in its environment serves it.
         run-on: the zrok host
-      - repair: If that share is stale, delete it from the environment that created it, and share again.
+      - case: that share is stale
+        repair: Delete it from the environment that created it, and share again.
         command: zrok2 delete share {share|the share token}
         run-on: the zrok host
         warning: if the share is running, its visitors lose access.
         risky: true
-      - repair: If it cannot be deleted, use a different name, or ask the instance's operator to release this one.
+      - case: it is in use or cannot be deleted
+        repair: Use a different name, or ask the instance's operator to release this one.
     samples:
       match:
         - '{"level":"error","msg":"unable to create share (name ''shop'' in namespace ''public'' is in use by share ''a1b2c3''; run ''zrok2 delete share a1b2c3'' to release it)"}'
@@ -437,12 +461,14 @@ signatures:
       - check: List the account's names.
         command: zrok2 list names
         run-on: the zrok host
-      - repair: Delete a reserved name that you no longer need.
+      - case: you no longer need one of the reserved names
+        repair: Delete it.
         command: zrok2 delete name -n {.namespace-token|the namespace} {.unused-name|the name to release}
         run-on: the zrok host
         warning: its URL stops working, and another account can then reserve the name.
         risky: true
-      - repair: If you need them all, ask the instance's operator to raise the limit.
+      - case: otherwise
+        repair: Ask the instance's operator to raise the limit.
     samples:
       match:
         - '{"level":"error","msg":"unable to create name (names limit reached; cannot reserve additional names)"}'
@@ -464,9 +490,9 @@ signatures:
       - cause: The zrok instance is overloaded or is being restarted.
     steps:
       - repair: Wait at least as long as the message says, or a minute, then retry.
+      - repair: If the error persists after a pause, contact the instance's operator.
       - prevent: >-
           If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
-      - repair: If the error persists after a pause, contact the instance's operator.
     samples:
       match: ['{"level":"error","msg":"unable to create share (the zrok service is busy, retry in 7 seconds)"}']
 
@@ -544,10 +570,12 @@ signatures:
       - cause: A closed share grants access to an email address that has no account.
         check: review `--access-grant` or `AccessGrants`.
     steps:
-      - repair: >-
-          For a public share, name a frontend with `--frontend <name>`, or `Frontends: []string{"<name>"}` in the SDK.
-          The hosted service's is `public`, and `zrok overview public-frontends` lists yours.
-      - repair: For a closed share, correct the email addresses in its access grants.
+      - case: the share is public and names no valid frontend
+        repair: >-
+          Name one with `--frontend <name>`, or `Frontends: []string{"<name>"}` in the SDK. The hosted service's is
+          `public`, and `zrok overview public-frontends` lists yours.
+      - case: the share is closed
+        repair: Correct the email addresses in its access grants.
 
   - id: zrok-compose-file-missing
     title: 'zrok container exited: a bind-mounted file is missing'
@@ -564,7 +592,7 @@ signatures:
       empty directory in its place.
     steps:
       - repair: Stop the containers and remove the empty directory that Docker created.
-        command: docker compose down; sudo rmdir {.path|the left-hand path of this mount in compose.yml}
+        command: docker compose down && sudo rmdir {.path|the left-hand path of this mount in compose.yml}
         run-on: the container host
         warning: do not add `-v`, which deletes the data volumes.
       - repair: >-
@@ -574,6 +602,7 @@ signatures:
         run-on: the container host
       - confirm: Confirm that the containers are running.
         command: docker compose ps
+        expect: the status `Up` for the controller and the frontend.
         run-on: the container host
     see-also: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
 
@@ -623,6 +652,7 @@ signatures:
         for: dialing-amqp
       - check: Check that a process is listening on {server|the target port}.
         command: '@show-ports'
+        expect: a row with that port.
         run-on: the backend's host
         for: connection-refused
       - repair: If none is, find out from the backend's own log why it stopped, and start it.

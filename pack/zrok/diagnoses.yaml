@@ -12,6 +12,7 @@ diagnoses:
     remedy:
       - check: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
         command: zrok2 status
+        expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
         run-on: the zrok host
       - check: In the zrok web console, copy the account token, and check whether the environment limit is reached.
       - repair: If the limit is reached, delete unused environments.
@@ -51,6 +52,7 @@ diagnoses:
     cause: Its share is unavailable, and quick retries can trigger the instance's rate limit.
     remedy:
       - repair: Fix the error that zrok prints before each exit.
+        recipe: inner-error
       - prevent: Delay each restart by a minute, or let `zrok2 agent` run the share.
     confirm:
       - {command: "systemctl status 'zrok*'", expect: 'a recent start, if systemd runs zrok'}

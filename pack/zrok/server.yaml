@@ -59,6 +59,7 @@ signatures:
         run-on: the host of the zrok service
       - repair: If it is, troubleshoot the error at the end of the message.
       - repair: Restore access to the OpenZiti controller in the `ziti` section, as the error indicates.
+        recipe: inner-error
         run-on: the host of the zrok service
         for: openziti-lookup
 
@@ -377,6 +378,7 @@ signatures:
     meaning: The command exited with an error.
     steps:
       - repair: Fix the logged error, then retry the command.
+        recipe: inner-error
       - confirm: Confirm that the command now succeeds.
 
   - id: zrok-frontend-does-not-see-names
@@ -628,8 +630,11 @@ signatures:
     capture: [error]
     meaning: The command is still running, but the share is unreachable.
     steps:
-      - repair: Fix the logged error, then restart the share.
+      - repair: Fix the logged error.
+        recipe: inner-error
         run-on: the sharing host
+      - repair: Restart the share.
+        for: any
 
   - id: zrok-request-not-allowed
     title: zrok controller rejected a user's request

@@ -79,3 +79,4 @@ verbs:
   - {verb: "ziti pki create server", flags: [--pki-root, --ca-name, --key-file, --server-file, --server-name, --spiffe-id, --dns, --ip, --allow-overwrite]}
   - {verb: "ziti version"}
   - {verb: "ziti", flags: [--version]}
+  - {verb: "ziti ops db add-debug-admin", min: 3, max: 3}
