@@ -40,7 +40,7 @@ def with_labels(describe):
             case["never"] += label.never
             case["incidents"] = label.incidents
             case["details"] += [dict(case["details"][0], **{"from": iso(t) + "Z"}) for t in label.other_starts]
-            case["events"] = [f"{iso(t)}Z {text}" for t, text in label.events]
+            case["events"] = [f"{iso(t)}Z {text}" for t, text in sorted(label.events) if t < net.end]
             dials = [d for d in net.dials if window.start <= d.time < min(window.end, net.end)]
             case["failed_dials"] = {
                 x.name: f"{sum(not d.succeeded for d in dials if d.service is x)} "
