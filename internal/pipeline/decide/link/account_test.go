@@ -19,7 +19,7 @@ func TestRun_Account(t *testing.T) {
 		{"the fault outlasts the account", "a control 5-12 c1>r1 account" + refused, "a refusing r1"},
 		{"the fault interrupts the account", "a control 1-9,31-35 c1>r1 account" + refused, "a refusing r1"},
 		{"the fault is elsewhere", "a control 10-30 c1>r1 account; z control 10-30 r1,r2,r3>c2 refused", "a refusing c2"},
-		{"an unnamed router", "a control 10-30 c1> account" + refused, "a stated r1"},
+		{"an unnamed router", "a control 10-30 c1> account; y control 10-30 r1>" + refused, "a stated r1"},
 		{"a conclusive bug", "a control 10-30 c1>r1 bug" + refused, "a stated"},
 	})
 }
