@@ -103,6 +103,7 @@ signatures:
     title: Router rejected a client's API session token
     category: routers
     severity: error
+    states-cause: true
     program: router
     operation: connect to an edge router
     texts:

@@ -365,6 +365,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
+    states-cause: true
     summary: >-
       {node} rejects router {unknown.router} because it has no certificate on record; {router} sees only a closed
       connection.

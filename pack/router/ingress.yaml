@@ -311,6 +311,7 @@ signatures:
     title: Router rejected the client certificate for an API session
     category: circuits
     severity: error
+    states-cause: true
     program: router
     operation: connect to an edge router
     texts:
@@ -339,6 +340,7 @@ signatures:
     title: Router rejected an expired client certificate
     category: circuits
     severity: error
+    states-cause: true
     program: router
     operation: connect to an edge router
     texts:
@@ -367,6 +369,7 @@ signatures:
     title: Router rejected an expired API session certificate
     category: circuits
     severity: error
+    states-cause: true
     program: router
     operation: connect to an edge router
     texts:

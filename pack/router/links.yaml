@@ -217,6 +217,7 @@ signatures:
     title: 'Link dial reached the wrong router: router ID mismatch'
     category: routers
     severity: warning
+    states-cause: true
     program: router
     operation: establish a link
     texts:
