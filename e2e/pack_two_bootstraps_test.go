@@ -233,3 +233,23 @@ func TestTwoBootstraps_LastStepConfirmsRepair(t *testing.T) {
 		t.Errorf("not confirmed after ctrl2 rejoined with an empty Raft log:\n%s", out)
 	}
 }
+
+// A user's copy of the rule may offer every way to reset a controller, each with all of its branches.
+func TestTwoBootstraps_UsersRuleMayIncludeEveryReset(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "mine.yaml")
+	os.WriteFile(file, []byte(`version: 1
+recipes:
+  - id: site-reset
+    title: Reset a controller
+    steps:
+      - {recipe: recipe-compare-clusters, with: {keep: a, node: b, joined: a, refused: b}}
+      - {recipe: recipe-rejoin-node}
+      - {recipe: recipe-reset-in-place}
+      - {recipe: recipe-fresh-data}
+      - {recipe: recipe-confirm-repair}
+`), 0o600)
+	if status, _, errOut := runZlog(t, "", "rules", "show", "site-reset", "--rules", file); status != 0 {
+		t.Error(errOut)
+	}
+}

@@ -8,8 +8,9 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-// maxRemedySteps limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
-const maxRemedySteps = 100
+// maxRemedySteps limits the steps of a remedy after recipes are expanded. It counts the branches for every version and
+// installation, with which the longest built-in remedy has about 90.
+const maxRemedySteps = 200
 
 var purposes = []diagnosis.Purpose{
 	diagnosis.ToRestore, diagnosis.ToCheck, diagnosis.ToInvestigate, diagnosis.ToRepair,
