@@ -22,7 +22,7 @@ func compareCommand(e *env) *cobra.Command {
 			"of your ziti CLI. It saves their lists in a new private directory, which you can compare again " +
 			"after the reset.\n\n" +
 			"Exit status: 0 same data, 1 different data, 2 error or incomplete list.",
-		Example: `  zlog compare ctrl1 ctrl2 --save lists
+		Example: `  zlog compare ctrl1 ctrl2
   zlog compare lists/ctrl1 lists/ctrl2`,
 		Args: cobra.ExactArgs(2),
 	}

@@ -14,6 +14,8 @@ import (
 	"testing"
 )
 
+const listStandIn = "e2e/testdata/list-stand-in"
+
 var comparedKinds = strings.Fields(`identities authenticators services edge-routers transit-routers terminators
 	config-types configs service-policies edge-router-policies service-edge-router-policies posture-checks auth-policies
 	cas ext-jwt-signers`)
@@ -49,7 +51,7 @@ func newTwoLogins(t *testing.T, files map[string]string) twoLogins {
 // compare runs zlog compare, and requires an exit status.
 func (l twoLogins) compare(status int, args ...string) (out, errOut string) {
 	l.t.Helper()
-	standIn, _ := filepath.Abs("e2e/testdata/list-stand-in")
+	standIn, _ := filepath.Abs(listStandIn)
 	var stdout, stderr strings.Builder
 	c := exec.Command("zlog", append([]string{"compare"}, args...)...)
 	c.Dir, c.Stdout, c.Stderr = l.home, &stdout, &stderr

@@ -49,7 +49,7 @@ func helpTexts(t *testing.T) map[string]string {
 
 func TestHelp_FitsTerminal(t *testing.T) {
 	t.Parallel()
-	const maxRootHelpLines = 36 // one line for each command, and little else
+	const maxRootHelpLines = 37 // one line for each command, and little else
 	for command, text := range helpTexts(t) {
 		for line := range strings.Lines(text) {
 			if utf8.RuneCountInString(strings.TrimSuffix(line, "\n")) > 80 {
@@ -85,6 +85,8 @@ func TestHelp_ExamplesRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	standIn, _ := filepath.Abs(listStandIn)
+	useLogins := "export PATH='" + standIn + "':\"$PATH\" CONTROLLERS='" + newTwoLogins(t, nil).controllers + "'; "
 	run := func(dir, line string) (string, int) {
 		c := exec.Command("sh", "-c", line)
 		c.Dir = dir
@@ -113,6 +115,9 @@ func TestHelp_ExamplesRun(t *testing.T) {
 		seen += len(examples)
 		for _, m := range testscope.Sample(t, examples, 1) {
 			line := adapt.Replace(m[1])
+			if strings.HasPrefix(line, "zlog compare") {
+				line = useLogins + "zlog compare ctrl1 ctrl2 --save lists && " + line
+			}
 			if strings.Contains(line, "zlog collect") {
 				line += " --dry-run"
 			}

@@ -23,7 +23,7 @@ func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
 		{"@agent stack", "v1.6.8", false, "-- ziti agent stack"},
 	} {
 		home.Clustered = c.clustered
-		if got, _ := home.Command(c.command, c.version); !strings.HasSuffix(got, c.want) {
+		if got, _ := home.Command(c.command, c.version); !strings.HasSuffix(oneLine(got), c.want) {
 			t.Errorf("%+v: got %s", c, got)
 		}
 	}

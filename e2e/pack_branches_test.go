@@ -144,7 +144,7 @@ func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 	t.Parallel()
 	const sequence = `systemctl restart.*systemctl restart|turn off its renewal|do not do this in a cluster`
 	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired-2.0")),
-		`recipe-renew-certificates --ziti-version 2.*recipe-controller-certificate.*restart.*-enddate`, sequence)
+		`already renewed.*restart.*recipe-renew-certificates --ziti-version 2.*Otherwise.*recipe-controller-certificate.*-enddate`, sequence)
 	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired")),
 		`^[^$]*\$ zlog rules show recipe-controller-certificate --node ctrl3`, sequence)
 }
