@@ -23,7 +23,7 @@ func TestMovedMember_StepsSpareLeaderAndKeepSuffrage(t *testing.T) {
 		d := diagnoseJSON(t, "", dir).Diagnoses[0]
 		var got []string
 		for _, step := range d.Remediation {
-			if step.Purpose == diagnosis.ToConfirm || strings.Contains(step.Do, "confirm that the member has moved") {
+			if step.Purpose == diagnosis.ToConfirm {
 				continue
 			}
 			for _, m := range clusterCommand.FindAllStringSubmatch(step.Command, -1) {

@@ -146,7 +146,7 @@ func TestCertificateExpired_AlternativesAreSeparate(t *testing.T) {
 	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired-2.0")),
 		`already renewed.*restart.*recipe-renew-certificates --ziti-version 2.*Otherwise.*recipe-controller-certificate.*-enddate`, sequence)
 	checkText(t, stepsText(remediation(t, "testdata/logs/certificate-expired")),
-		`^[^$]*\$ zlog rules show recipe-controller-certificate --node ctrl3`, sequence)
+		`Otherwise[^$]*\$ zlog rules show recipe-controller-certificate --node ctrl3`, sequence)
 }
 
 func TestRenewal_UpgradedPackageFallsBackToReissuing(t *testing.T) {

@@ -31,7 +31,7 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	d := diagnoseJSON(t, logNotFound+leadershipLost+nameNotUnique).Diagnoses[0]
 	checkUnconfirmed(t, &d)
 	namesReset := func(st diagnosis.Step) bool {
-		return strings.HasPrefix(st.Do, "If confirmed, ") && strings.Contains(st.Command, "recipe-rejoin-node")
+		return strings.HasPrefix(st.Do, "If confirmed, ") && strings.Contains(st.Do, "reset") && st.Command == "" && st.Danger != ""
 	}
 	if !strings.HasPrefix(d.Cause, "If confirmed") || !slices.ContainsFunc(d.Remediation, namesReset) {
 		t.Errorf("cause %q, steps %+v", d.Cause, d.Remediation)
