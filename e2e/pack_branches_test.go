@@ -55,10 +55,10 @@ func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.St
 
 func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 	t.Parallel()
-	const both, procedure = `without-quorum --ziti-version "\$.* --installation "\$`, `snapshot-db`
+	const both, procedure = `without-quorum --ziti-version <version> --installation <type>`, `snapshot-db`
 	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), both, procedure)
-	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation "\$`, procedure)
-	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), `--installation docker --ziti-version "\$`, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation <type>`, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), `--installation docker --ziti-version <version>`, procedure)
 	for _, subject := range []string{leaderless, "leaderless-threshold", "recipe-recover-without-quorum"} {
 		_, out, _ := runZlog(t, "", "explain", subject)
 		checkText(t, out, both, procedure)

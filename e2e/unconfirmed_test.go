@@ -77,6 +77,19 @@ func TestUnconfirmed_UsersRule(t *testing.T) {
 	}
 }
 
+func TestUnconfirmed_DestructiveRecipeIsOnlyNamed(t *testing.T) {
+	t.Parallel()
+	const rule = `diagnoses: [{id: site-x, title: The data is corrupt, summary: It is., cause: A crash., kind: fault,
+  severity: critical, remedy: [{recipe: recipe-move-data, with: {node: '{node}'}}],
+  when: [{confidence: possible, steps: [{see: duplicate-name, at: node}]}]}]`
+	name := filepath.Join(t.TempDir(), "site.yaml")
+	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, out, _ := runZlog(t, nameNotUnique, "--verbose", "--rules", name)
+	checkText(t, out, "If confirmed, move.*zlog rules show recipe-move-data", "mv ctrl-ha")
+}
+
 func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
 	t.Helper()
 	headline := cmp.Or(d.Headline, d.Title)
