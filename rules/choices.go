@@ -29,14 +29,16 @@ func (l *LineContext) decidedCase(list []RemediationStep, i int) string {
 	return confirmed[0]
 }
 
-// confirms reports whether the logs confirm a cause that a step is for. That an incident is over, or that its error is
-// unknown, only says when a step is offered.
+// selectors are the entries of `for` that only say when a step is offered. ownCause is the step's own `if`.
+var selectors = []SharedCause{Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, ownCause}
+
+// confirms reports whether the logs confirm a cause that a step is for.
 func (l *LineContext) confirms(st *RemediationStep) bool {
 	if all, _ := l.judgeAll(st.For, st); all != logic.Yes || l.checkApplicability(st.If).ruledOut {
 		return false
 	}
 	causes := slices.DeleteFunc(slices.Clone(st.For), func(entry string) bool {
-		return slices.Contains([]SharedCause{Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown}, SharedCause(entry))
+		return slices.Contains(selectors, SharedCause(entry))
 	})
 	truth, _ := l.judgeAll(causes, st)
 	return truth == logic.Yes

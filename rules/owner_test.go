@@ -68,10 +68,11 @@ func TestDescribe_LogsDecideBetweenAlternatives(t *testing.T) {
 		three   = proxied + "{case: old, for: old, recipe: recipe-renew}, " + rest
 	)
 	for name, c := range map[string][2]string{
-		"one is refuted":      {planFor(t, "cannot connect", three), "If old, issue. If old, install. Otherwise, open. Restart."},
-		"one is confirmed":    {planFor(t, "outdated", three), "Issue. Install. Restart."},
-		"two are confirmed":   {planFor(t, "outdated proxy", three), "If proxied, bypass. If old, issue. If old, install. Otherwise, open. Restart."},
-		"only the last stays": {planFor(t, "cannot connect", proxied+rest), "Open. Restart."},
+		"one is refuted":             {planFor(t, "cannot connect", three), "If old, issue. If old, install. Otherwise, open. Restart."},
+		"one is confirmed":           {planFor(t, "outdated", three), "Issue. Install. Restart."},
+		"two are confirmed":          {planFor(t, "outdated proxy", three), "If proxied, bypass. If old, issue. If old, install. Otherwise, open. Restart."},
+		"its own if only selects it": {planFor(t, "EOF", "[{case: cut, if: {text: EOF}, repair: Retry.}, "+rest), "If cut, retry. Otherwise, open. Restart."},
+		"only the last stays":        {planFor(t, "cannot connect", proxied+rest), "Open. Restart."},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %q, want %q", name, c[0], c[1])

@@ -99,6 +99,7 @@ signatures:
       - case: otherwise
         repair: Recreate the router and enroll it.
         recipe: recipe-recreate-router
+        with: {name: '{subject|the router name}'}
       - prevent: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
         for: resolved

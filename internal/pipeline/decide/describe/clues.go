@@ -89,5 +89,11 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	d.Summary = textutil.AppendSentence(logged, rules.Fill(sig.Meaning.Get(), line.Capture))
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
-	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: line.Capture, At: at}
+	subject := func(name string) string {
+		if on := c.Incident.CauseOn.Sorted(); name == "subject" && len(on) == 1 {
+			return on[0].Name
+		}
+		return ""
+	}
+	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: rules.FirstKnown(line.Capture, subject), At: at}
 }
