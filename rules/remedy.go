@@ -269,7 +269,7 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 		if st.Member != "" {
 			st.Member = Substitute(st.Member, value.First)
 			if st.Member == "" { // the member is unknown, and may not be an affected node
-				st.Impact = ""
+				st.Risky, st.Impact = st.Risky || st.Impact != diagnosis.ImpactStop, ""
 			}
 		}
 	}

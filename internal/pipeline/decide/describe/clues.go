@@ -90,7 +90,7 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	subject := func(name string) string {
-		if on := c.Incident.CauseOn.Sorted(); name == "subject" && len(on) == 1 {
+		if on := c.Incident.CauseOn.Sorted(); name == "subject" && len(on) == 1 && on[0].HasName() {
 			return on[0].Name
 		}
 		return ""
