@@ -86,7 +86,7 @@ func normalizedJSON(t *testing.T, o *analysis.Outcome, name string) string {
 		name, "-", "standard input", "-", " in "+filepath.Base(name), " in the input", "stdin", diagnosis.ThisNode,
 	).Replace(out.String())
 	for _, src := range o.Result.Sources {
-		if src.Lines != src.Events+src.Continuation+src.Blank+src.Unparsed {
+		if src.Lines != src.Events+src.Continuation+src.Blank+src.Unparsed+src.Ignored {
 			t.Errorf("lines that are not accounted for: %+v", src)
 		}
 		if src.Node == "" && len(o.Result.Nodes) == 1 {

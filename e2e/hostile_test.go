@@ -70,7 +70,7 @@ func TestHostile_LinesAreHarmless(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := diagnoseJSON(t, infoLine+text+diskFullLine+infoLine)
 			s := r.Sources[0]
-			if n := strings.Count(infoLine+text+diskFullLine+infoLine, "\n"); s.Lines != n || s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
+			if n := strings.Count(infoLine+text+diskFullLine+infoLine, "\n"); s.Lines != n || s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed+s.Ignored {
 				t.Errorf("%d lines, accounted for %+v", n, s)
 			}
 			if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "disk-full" }) {

@@ -292,7 +292,7 @@ func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 	unparsed := 0
 	for _, s := range got.Sources {
 		unparsed += s.Unparsed
-		if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
+		if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed+s.Ignored {
 			t.Errorf("%s: %d lines, but %d events, %d continuations, %d blank, %d unparsed", filepath.Base(s.Name), s.Lines, s.Events, s.Continuation, s.Blank, s.Unparsed)
 		}
 	}

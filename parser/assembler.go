@@ -63,6 +63,7 @@ type recordAssembler struct {
 	fields            []event.Field // backing array for ev.Fields
 	json              *jsonScanner
 	pieces            pieceSet
+	writers           writerSet
 	wrapper           wrapperKind // of the current line
 	times             timeRange
 	formatCounts      formatCounts
@@ -95,6 +96,7 @@ func newRecordAssembler(name string, opt Options, emit func(*event.Event)) *reco
 		streams:          map[pieceKey]*stream{},
 	}
 	a.source = diagnosis.Source{Name: name, Gaps: []diagnosis.Gap{}}
+	a.writers = newWriterSet(name, opt.Owners)
 	dates := opt.Limits.Dates
 	a.zone, a.classifier.dateOrder, a.unwrapper.classifier.dateOrder = dates.Zone, dates.Order, dates.Order
 	a.calendar, a.onCommands = opt.Limits.Calendar, opt.Commands
@@ -128,7 +130,7 @@ func (a *recordAssembler) addLine(raw []byte, cutBytes int, marks []int, x *line
 		return
 	}
 	if x.logrusJSON && !m.last && !m.first && !a.expectsShipperEnvelopes() && !a.needsNormalizing &&
-		!a.shouldCheckForEnvelope(m.line) {
+		!a.shouldCheckForEnvelope(m.line) && a.writers.file.owner == ownedByZiti {
 		m.wanted = x.wantedAsRecord
 		a.root.dump.closed = true
 		a.addLogrusJSON(raw, x.at, &m)
@@ -184,6 +186,9 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 		return
 	}
 	if s.kind != kindUnknown || len(p) == 0 || m.cutBytes > 0 && p[0] == '{' && !bytes.HasPrefix(p, dockerPrefix) {
+		if a.ignoresBare(p, &s, m) {
+			return
+		}
 		st := a.root
 		if a.properties.lines > 0 && s.kind > kindBlank {
 			st = a.streamFor(a.claimPropertyLines(false))
@@ -193,7 +198,7 @@ func (a *recordAssembler) unwrapAndAddLine(p []byte, m *lineInfo) {
 	}
 	k := a.unwrapper.unwrap(p, &a.classifier, w)
 	if k == wrapNone {
-		if a.addCommandLine(trimTrailingSpace(p), m) {
+		if a.ignoresBare(p, &s, m) || a.addCommandLine(trimTrailingSpace(p), m) {
 			return
 		}
 		if !a.session.owns(m.line) { // both of these recount lines that were counted as unparsed
@@ -241,6 +246,14 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 	if !a.isFragment(w) {
 		a.unwrapper.unwrapNested(w, k, &s)
 	}
+	a.wrapper = k
+	form := k
+	if k == wrapPrefix {
+		form = a.unwrapper.prefixes.reportAs
+	}
+	if a.ignores(a.writers.ofWrapped(w, form, &s, m.line), w, &s, m) {
+		return
+	}
 	if w.omitted {
 		a.omitted++
 	}
@@ -248,7 +261,6 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 	if s.kind > kindBlank {
 		st.noteUnit(w.unit)
 	}
-	a.wrapper = k
 	m.wanted = m.wanted || w.bypassFilter
 	m.marksComplete = m.marksComplete && !w.decoded
 	if (w.partial || len(st.partials) > 0) && a.addFragment(st, w, m) {
@@ -258,7 +270,7 @@ func (a *recordAssembler) addUnwrapped(w *unwrappedLine, k wrapperKind, m *lineI
 	if k != wrapPrefix {
 		a.wrapperCounts[k]++
 	} else if s.kind > kindBlank {
-		a.wrapper = a.unwrapper.prefixes.reportAs
+		a.wrapper = form
 		a.wrapperCounts[a.wrapper]++
 		if a.properties.lines > 0 && len(w.stream) == 0 {
 			st = a.streamFor(a.claimPropertyLines(a.unwrapper.prefixes.endsInKey))
@@ -434,6 +446,9 @@ func (a *recordAssembler) finish() diagnosis.Source {
 	}
 	a.source.Format, a.source.Wrapper = a.dominantFormat()
 	a.source.Streams, a.source.Dated = a.pieces.summarize(), a.statedDate.time()
+	if ws := &a.writers; ws.owners != nil && !ws.isLive {
+		ws.owners.add(ws.all)
+	}
 	a.source.Host = a.onlyStreamName()
 	if a.onCommands != nil && len(a.session.commands) > 0 {
 		a.onCommands(a.source.Name, a.session.commands)

@@ -5,9 +5,9 @@
 //	                                                                              │
 //	     emit ◄─ parse ◄─ wanted? ◄─ record (held for continuations) ◄─ classify ◄─ unwrap
 //
-// Each physical line is counted as exactly one of: the first line of a record, a continuation, blank, or unparsed. That
-// depends only on the line's shape, so the counts are the same with and without a filter. A record that the filter
-// rejects is not parsed; only its ends and its timestamp are read.
+// Each physical line is counted as exactly one of: the first line of a record, a continuation, blank, unparsed, or
+// another program's. That depends on the line's shape and writer, so the counts are the same with and without a filter.
+// A record that the filter rejects is not parsed; only its ends and its timestamp are read.
 //
 // The package knows formats and wrappers, but not what any message means.
 //
@@ -22,6 +22,7 @@
 //   - Removing wrappers: unwrap.go, layers.go, journal.go, syslog.go, docker.go, container_*.go, shipper_output.go,
 //     envelope.go, properties.go, prefix.go, fragments.go.
 //   - Telling the writers of one source apart: stream.go, stream_cache.go, pieces.go, processes.go, program.go.
+//   - Ignoring other programs' lines: owners.go, writers.go, writer_signs.go.
 //   - Turning lines into records, with package format: assembler.go, classify*.go, unstructured.go, session.go.
 //   - JSON records: json_record.go, json_event.go, json_scanner.go, json_fields.go, json_values.go, unescape.go.
 //   - Crashes and stacks: dump.go, split_dump.go, prefixed_crash.go, goroutines.go, stack_sample.go, last_words.go.

@@ -170,12 +170,12 @@ func (e *pathExpander) addDirectory(p string) error {
 		case err != nil:
 			e.errs = append(e.errs, err)
 			return nil
-		case name != p && strings.HasPrefix(d.Name(), "."):
+		case name != p && (strings.HasPrefix(d.Name(), ".") || d.IsDir() && isJournalStore(name)):
 			if d.IsDir() {
 				return fs.SkipDir
 			}
 			return nil
-		case d.IsDir() || isExcludedName(d.Name()) || isSnapshotMetadata(filepath.ToSlash(name)):
+		case d.IsDir() || isExcludedName(d.Name()) || isSnapshotMetadata(filepath.ToSlash(name)) || isSystemFile(name):
 			return nil
 		}
 		named := isLogName(strings.ToLower(d.Name()))

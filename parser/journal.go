@@ -67,7 +67,7 @@ func (u *unwrapper) unwrapJournalJSON(line []byte, w *unwrappedLine) bool {
 		u.scratch = append(u.scratch, message.text...)
 	}
 	w.payload, w.decoded = u.scratch, true
-	host = u.streamName(host, container)
+	host, w.inContainer = u.streamName(host, container), container != ""
 	u.names = append(append(append(append(u.names[:0], host...), tag...), '['), pid...)
 	w.stream, w.ident = u.names[:len(host)], u.names[len(host):]
 	return true
@@ -160,6 +160,7 @@ func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
 	if slash := bytes.LastIndexByte(w.ident, '/'); slash > 0 {
 		container, _, _ := bytes.Cut(w.ident[slash+1:], []byte("["))
 		w.stream = []byte(u.streamName(string(host), string(container)))
+		w.inContainer = true
 	}
 	return true
 }

@@ -136,7 +136,7 @@ func (e *journalExport) reset() {
 func (e *journalExport) unwrap(w *unwrappedLine) {
 	*w = unwrappedLine{payload: stripColors(e.message), stream: e.host, unit: unsafeString(e.unit), at: e.at}
 	if len(e.container) > 0 {
-		w.stream = e.container
+		w.stream, w.inContainer = e.container, true
 	}
 	e.tag = append(append(e.tag, '['), e.pid...)
 	w.ident = e.tag

@@ -32,6 +32,7 @@ func (a *recordAssembler) skipRecords(first, at timestamp, n int, text []byte) b
 	last := &a.root.clock.last
 	if a.convertsTimes() || !first.isSameOrNextSecondAfter(*last) || last.clock != event.ClockLocal ||
 		a.root.times.last.clock != last.clock || a.minSilence < maxFollowGap ||
+		a.writers.file.owner != ownedByZiti ||
 		a.root.held || a.needsNormalizing || a.export.active || a.expectsShipperEnvelopes() || !a.jsonFormatKnown() ||
 		a.source.Lines < a.inspectUntil || len(a.root.fingerprint.head) < maxHeadSamples ||
 		a.source.Lines/inspectInterval != (a.source.Lines+n)/inspectInterval {

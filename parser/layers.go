@@ -30,6 +30,7 @@ func (u *unwrapper) unwrapNested(w *unwrappedLine, outer wrapperKind, s *lineSha
 		// The inner wrapper is closer to the program, so its name and time are better, unless it is a mere prefix.
 		if len(in.stream) > 0 && (k != wrapPrefix || len(w.stream) == 0) {
 			w.stream = in.stream
+			w.inContainer = in.inContainer || k == wrapKubectl || k == wrapCompose
 		}
 		if len(in.ident) > 0 && (len(w.ident) == 0 || outer == wrapPrefix) {
 			w.ident = in.ident

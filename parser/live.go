@@ -28,6 +28,7 @@ type LiveReader struct {
 func NewLiveReader(name string, opt Options, emit func(*event.Event)) *LiveReader {
 	opt = opt.withDefaults(Limits{})
 	a := newRecordAssembler(name, opt, emit)
+	a.writers.isLive = true
 	return &LiveReader{
 		assembler: a,
 		lines: lineReader{

@@ -9,7 +9,7 @@ import (
 // looksLikeLog reports whether a file found in a directory or an archive should be read, as a log or as evidence.
 // head holds its first bytes.
 func looksLikeLog(name string, head []byte) bool {
-	if isHiddenPath(name) || isExcludedName(path.Base(name)) || isSnapshotMetadata(name) {
+	if isHiddenPath(name) || isExcludedName(path.Base(name)) || isSnapshotMetadata(name) || isSystemFile(name) {
 		return false
 	}
 	if kind, _ := inspectEvidence(name, head); kind != "" {

@@ -49,7 +49,7 @@ func readText(t testing.TB, text string, opt Options) ([]event.Event, diagnosis.
 
 func checkLineCounts(t testing.TB, s diagnosis.Source) {
 	t.Helper()
-	if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
+	if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed+s.Ignored {
 		t.Errorf("%s: %d lines, but %d events + %d continuations + %d blank + %d unparsed",
 			s.Name, s.Lines, s.Events, s.Continuation, s.Blank, s.Unparsed)
 	}

@@ -48,8 +48,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if relevant {
 		a.recordJournaldSuppression(st, p, wrapperTime)
 	}
+	hasPID := bytes.HasSuffix(ident, []byte("]")) // its writer has been judged; see ignores
 	if !a.emitUnstructured ||
-		!relevant && (a.unstructuredCount >= maxUnstructuredLines || a.isNonZitiProgram(st, ident)) {
+		!relevant && (a.unstructuredCount >= maxUnstructuredLines || !hasPID && a.isBystander(st)) {
 		return
 	}
 	a.unstructuredCount++
@@ -94,12 +95,9 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	a.ev.Loose = false // the JSON fast path does not reset this field
 }
 
-// isNonZitiProgram reports whether a line comes from a program unrelated to OpenZiti: a process such as sshd[71], or a
-// container that has logged no records although others have.
-func (a *recordAssembler) isNonZitiProgram(st *stream, ident []byte) bool {
-	if bytes.HasSuffix(ident, []byte("]")) {
-		return !mentionsZiti(ident)
-	}
+// isBystander reports whether a host, pod or container has logged no records although others have. What Docker,
+// Kubernetes or a script says about it is then no evidence.
+func (a *recordAssembler) isBystander(st *stream) bool {
 	return st.name != "" && st.program.records == 0 && a.source.Events > 0 && !mentionsZiti([]byte(st.name))
 }
 

@@ -24,7 +24,7 @@ func TestUnstructured_EmitsRelevantLines(t *testing.T) {
 	if got := strings.Join(said, ", "); got != want {
 		t.Errorf("got %s", got)
 	}
-	if src.Events != 2 || src.Continuation != 2 || src.Unparsed != 3 || len(src.Gaps) != 1 || !strings.Contains(src.Gaps[0].Reason, "17 lines") {
+	if src.Events != 2 || src.Continuation != 2 || src.Unparsed != 2 || src.Ignored != 1 || len(src.Gaps) != 1 || !strings.Contains(src.Gaps[0].Reason, "17 lines") {
 		t.Errorf("%+v", src)
 	}
 }

@@ -87,6 +87,7 @@ type unwrappedLine struct {
 	decoded      bool   // the payload does not appear verbatim in the raw line
 	clusterEvent bool   // the payload is the message of a Kubernetes event
 	pod          podRef // that a line of kubectl is about
+	inContainer  bool   // a journal names the container that wrote the line
 	nested       bool   // more than one wrapper was removed
 }
 
@@ -142,7 +143,7 @@ func (u *unwrapper) unwrap(line []byte, c *classifier, w *unwrappedLine) wrapper
 		if *w = (unwrappedLine{}); !wrappers[k].unwrap(u, line, w) {
 			continue
 		}
-		if k == wrapCompose || k == wrapTimestamp || k == wrapKubectl {
+		if k == wrapCompose || k == wrapTimestamp {
 			if !c.isRecognized(w.payload) && !isLastWords(w.payload) {
 				continue
 			}

@@ -210,7 +210,7 @@ func TestStreams_Interleaved(t *testing.T) {
 func TestContinuation_ExcludesOtherProcesses(t *testing.T) {
 	text := "Nov 22 19:22:42 h ziti[1]: [71611.250]    INFO x.y: network = {\nNov 22 19:22:42 h systemd[1]: Started mail\nNov 22 19:22:42 h ziti[1]: }\n"
 	events, summary := readText(t, text, Options{})
-	if len(events) != 1 || summary.Unparsed != 1 || events[0].Msg != "network = {\n}" || events[0].Lines != 2 {
+	if len(events) != 1 || summary.Ignored != 1 || events[0].Msg != "network = {\n}" || events[0].Lines != 2 {
 		t.Errorf("%+v\n%+v", summary, events)
 	}
 }

@@ -17,7 +17,7 @@ func (t *textReport) writeSourcesSection() { t.writeSources(len(t.r.Sources)) }
 func (t *textReport) writeSources(n int) {
 	table := t.cite.SourceTable()
 	for i := range table.Rows {
-		if s := &t.r.Sources[i]; s.Unparsed == 0 && s.Repeats == "" {
+		if s := &t.r.Sources[i]; s.Unparsed+s.Ignored == 0 && s.Repeats == "" {
 			table.Rows[i].Detail = ""
 		}
 	}

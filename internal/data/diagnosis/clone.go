@@ -19,7 +19,7 @@ func (r *Result) Clone() *Result {
 	for i, s := range r.Sources {
 		c := &clone.Sources[i]
 		c.ReversedLines, c.Zoned, c.Copy, c.Lost = s.ReversedLines, s.Zoned, s.Copy, slices.Clone(s.Lost)
-		c.Uptime = s.Uptime
+		c.Uptime, c.UnitRunning = s.Uptime, s.UnitRunning
 	}
 	for i := range r.Nodes {
 		clone.Nodes[i].Nameless = r.Nodes[i].Nameless

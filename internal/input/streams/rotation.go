@@ -100,7 +100,7 @@ func CountByLog(sources []diagnosis.Source) []diagnosis.Source {
 			logs = append(logs, diagnosis.Source{Name: s.Name})
 		}
 		sum := &logs[index[stem]]
-		sum.Lines += s.Lines
+		sum.Lines += s.OwnLines()
 		sum.Events += s.Events
 		sum.Continuation += s.Continuation
 		sum.Unparsed += s.Unparsed

@@ -86,7 +86,7 @@ func Arrange(sources []diagnosis.Source, overlaps Overlaps) *Plan {
 
 // streamsOf returns the streams of a source. One that an earlier version saved has only its own time range.
 func streamsOf(src *diagnosis.Source) []diagnosis.Stream {
-	if len(src.Streams) > 0 {
+	if len(src.Streams) > 0 || src.IsIgnored() {
 		return src.Streams
 	}
 	return []diagnosis.Stream{{First: src.First.Time, Last: src.Last.Time, Records: src.Events, Wrapper: src.Wrapper}}

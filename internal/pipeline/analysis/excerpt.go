@@ -30,7 +30,10 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source, writers []*nodes.
 	sessions := true // commands print little but errors, without any filter
 	for i := range sources {
 		s := &sources[i]
-		x.Lines += s.Lines - s.Blank
+		if s.IsIgnored() {
+			continue
+		}
+		x.Lines += s.OwnLines() - s.Blank
 		records += max(s.Events, int(s.Stored))
 		warnings += sess.countWarnings(&sources[i])
 		sessions = sessions && s.Session

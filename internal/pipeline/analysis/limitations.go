@@ -70,6 +70,18 @@ func mostlyUnparsedCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	}}
 }
 
+// otherProgramCaveats reports input whose records may all be other programs'.
+func (sess *Session) otherProgramCaveats() []diagnosis.Unassessed {
+	if !sess.lacksZiti {
+		return nil
+	}
+	return []diagnosis.Unassessed{{
+		ID:     diagnosis.NoZitiLines,
+		Reason: "nothing shows that an OpenZiti program wrote these lines",
+		Need:   "the log of a controller, router or tunneler",
+	}}
+}
+
 // droppedLineCaveats returns a limitation for each notice in which a log collector says that it dropped lines.
 func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed

@@ -125,7 +125,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	for i := range res.Sources {
 		s := &res.Sources[i]
 		out.ReadFailed = out.ReadFailed || s.Error != ""
-		if s.Node == "" && !s.Evidence {
+		if s.Node == "" && !s.Evidence && !s.IsIgnored() {
 			s.Node = out.History.NodeOf(s.Name, "")
 		}
 	}
@@ -136,7 +136,7 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
 		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.Coverage.InputCaveats(res.Diagnoses),
 		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History.Set),
-		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources))
+		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources), sess.otherProgramCaveats())
 	sess.reportSkipped(out)
 }
 

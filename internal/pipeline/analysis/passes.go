@@ -38,13 +38,16 @@ type pass struct {
 var errReadOnce = errors.New("this time range requires reading the pipe twice, but it is over 1 GiB or TMPDIR is " +
 	"not writable; save the logs to a file first")
 
-// read reads the sources, more than once if their dates, zones, overlaps, rotation or time range require it.
+// read reads the sources, more than once if their writers, dates, zones, overlaps, rotation or time range require it.
 func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, error) {
 	var p *pass
+	owners := a.newOwners()
 	run := func(s settled) {
 		p = &pass{Session: a.newSession(s)}
+		p.Options.Owners = owners
 		p.sources = p.readAll(ctx, sources, &p.recorder)
 		for sess := p.Session; sess != nil; sess = sess.trusted {
+			sess.lacksZiti = owners.LacksZiti()
 			sess.evidence.AssignDevices(p.sources)
 		}
 	}
@@ -52,6 +55,9 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 		return ctx.Err() == nil && !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })
 	}
 	run(a.absoluteRange())
+	if owners.Settle() && rewind() {
+		run(a.absoluteRange())
+	}
 	if completeCalendar(a.Limits.Calendar, p.sources) && rewind() {
 		run(a.absoluteRange())
 	}

@@ -56,7 +56,7 @@ func (rec *smallInputRecorder) merge(later *smallInputRecorder) {
 func (sess *Session) retryAsPastedText(rec *smallInputRecorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
 	var lines, records, loose int
 	for i := range sources {
-		lines += sources[i].Lines - sources[i].Blank
+		lines += sources[i].OwnLines() - sources[i].Blank
 	}
 	if rec.overflow || lines > maxExcerptRecords {
 		return strict

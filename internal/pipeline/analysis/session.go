@@ -37,6 +37,7 @@ type Session struct {
 	survey    survey.Survey
 	// a service manager's routine line shows that the input was not filtered by level
 	unfiltered bool
+	lacksZiti  bool                    // see parser.Owners.LacksZiti
 	following  bool                    // the lines that were given up had been diagnosed before
 	pasted     map[event.Position]bool // see finding.Scope
 	trusted    *Session                // receives the same events, but uses TrustedRules; nil if those are not set
@@ -87,6 +88,7 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 	}
 	r.Options = parser.Options{
 		Limits:              a.Limits,
+		Owners:              a.newOwners(),
 		IncludeNovel:        true,
 		IncludeUnstructured: true,
 		ReuseBuffers:        true,
@@ -107,6 +109,11 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 	r.settle(s)
 	r.AddEvent = r.newEventHandler(a.Rules.Matcher())
 	return r
+}
+
+// newOwners returns Owners that keep the lines of other programs for which the user has rules.
+func (a *Analyzer) newOwners() *parser.Owners {
+	return &parser.Owners{Wants: a.Rules.UserRuleFilter()}
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.

@@ -118,7 +118,7 @@ func unrecognizedSources(out *Outcome) []string {
 	out.Result.VisitCitations(func(source *string, _ *int) { matched[*source] = true })
 	var names []string
 	for _, s := range unknown {
-		isBanner := s.Lines-s.Blank <= maxBannerLines && usable[streams.RotationStem(s.Name)]
+		isBanner := s.OwnLines()-s.Blank <= maxBannerLines && (s.Ignored > 0 || usable[streams.RotationStem(s.Name)])
 		if !matched[s.Name] && !isBanner {
 			names = append(names, s.Name)
 		}

@@ -66,13 +66,14 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 
 const unknownText = "No rule explains this text. Add the log of the controller, router or tunneler from the same time."
 
-const unknownFormat = "The input is not in a log format that zlog knows. On a systemd host, export a log with " +
+const unknownFormat = "The input is not in a log format that zlog knows. " + exportAdvice
+
+const exportAdvice = "On a systemd host, export a log with " +
 	"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
 
 // explainUnparsed explains a headline that says how little of the input was parsed. A short input may well be the
 // output of one of OpenZiti's commands or SDKs.
 func explainUnparsed(lines int) string {
-	const maxPastedLines = 60
 	if lines <= maxPastedLines {
 		return unknownText
 	}
@@ -88,7 +89,7 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 		if records += s.UsableEvents(); s.Evidence {
 			lines += s.Events
 		} else if !slices.Contains(s.Skipped, evidence.NotRecognized) {
-			lines += s.Lines
+			lines += s.OwnLines()
 		}
 		if noticed = noticed || s.Evidence || s.Notice != ""; s.Error != "" {
 			failed++
@@ -101,6 +102,8 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 		return fmt.Sprintf("%d of %s could not be read completely", failed,
 				textutil.Count(len(r.Sources), "log", "logs")),
 			"No problems were found in the part that was read."
+	case countIgnored(r) > 0 && !slices.ContainsFunc(r.Sources, hasOwnText):
+		return "No OpenZiti logs in the input", "All lines are from other programs. " + exportAdvice
 	case lines == 0 && (noticed || len(r.Sources) == 0):
 		return "No logs to analyze", ""
 	case reason == diagnosis.EmptyInput || lines == 0:
@@ -108,6 +111,9 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	case reason == diagnosis.EmptyRange:
 		return "No log lines fall within the requested time range", ""
 	case len(r.Inconclusive) > 0: // an error in the input says more
+	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, showsRunningUnit):
+		return "Not enough data: the unit is running, but its log is missing",
+			"systemd shows only that the process has not exited. " + exportAdvice
 	case (reason == diagnosis.NoRecords || reason == diagnosis.PoorlyParsed) && isScriptOutput(r):
 		return "Not enough data: the input is mostly the output of a script", describeHarmlessMessages(r)
 	case reason == diagnosis.NoRecords && slices.ContainsFunc(r.Sources, isGoroutineDump):
@@ -120,6 +126,10 @@ func inputProblem(r *diagnosis.Result) (head, why string) {
 	}
 	return "", ""
 }
+
+func hasOwnText(s diagnosis.Source) bool { return s.Lines > s.Blank && !s.IsIgnored() }
+
+func showsRunningUnit(s diagnosis.Source) bool { return s.UnitRunning }
 
 func isGoroutineDump(s diagnosis.Source) bool {
 	return s.Unparsed == 0 && len(s.Streams) == 1 && rules.IsStackDump(s.Streams[0].Dump.Latest)

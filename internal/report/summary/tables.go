@@ -121,6 +121,9 @@ func (c *Citer) accountForLines(s *diagnosis.Source) string {
 	if s.Unparsed > 0 {
 		out += ", " + textutil.Thousands(s.Unparsed) + " unparsed"
 	}
+	if s.Ignored > 0 {
+		out += ", " + textutil.Thousands(s.Ignored) + " from other programs ignored"
+	}
 	if s.Repeats != "" {
 		out += ". It overlaps " + c.Source(s.Repeats) + "; duplicate lines were counted once."
 	}

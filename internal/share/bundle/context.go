@@ -67,7 +67,7 @@ func (rep *Report) readContext(ctx context.Context, src *parser.Source) map[int]
 		}
 		i := sort.SearchInts(cited, l.Number-reportContextLines)
 		isContext := i < len(cited) && cited[i] <= l.Number+reportContextLines
-		if !isContext || rep.unknown.omitsLine(names[member], l.Number) {
+		if !isContext || rep.omitsLine(names[member], l.Number) {
 			skipLine(stream, l)
 			return
 		}

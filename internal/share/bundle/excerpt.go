@@ -68,6 +68,9 @@ func (rep *Report) selectExcerpt(ctx context.Context, o *analysis.Outcome, count
 			parser.Options{Limits: rep.input.Limits, ReuseBuffers: true, ReadAhead: true},
 			func(e *event.Event) {
 				phase.Add(max(e.Lines, 1))
+				if rep.ignored[e.Source].Has(e.Line) {
+					return
+				}
 				s := selectors[e.Source]
 				if s == nil {
 					name := strings.Clone(e.Source)

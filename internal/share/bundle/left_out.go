@@ -42,12 +42,13 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 		}
 	}
 	var lists []string
+	ignored := ignoredLines(o.Result)
 	for _, src := range in.Open() {
 		if !slices.ContainsFunc(names, func(name string) bool { return belongsTo(name, src.Name) }) {
 			continue
 		}
 		src.Read(ctx, parser.Options{Limits: in.Limits, IncludeUnstructured: true}, func(e *event.Event) {
-			if files[e.Source] == nil {
+			if files[e.Source] == nil || ignored[e.Source].Has(e.Line) {
 				return
 			}
 			if len(o.Rules.Match(e)) > 0 {
@@ -94,13 +95,30 @@ func (u unknownFiles) sharedMessages(messages []diagnosis.Unknown) []diagnosis.U
 	})
 }
 
+// ignoredLines returns the lines of other programs, by log name. No finding cites them.
+func ignoredLines(r *diagnosis.Result) map[string]diagnosis.LineSet {
+	lines := map[string]diagnosis.LineSet{}
+	for i := range r.Sources {
+		if s := &r.Sources[i]; s.Ignored > 0 {
+			lines[s.Name] = s.IgnoredLines
+		}
+	}
+	return lines
+}
+
+// omitsLine reports whether a line of the named log is not shared. Other programs' lines are shared only if the user
+// asks for whole logs.
+func (rep *Report) omitsLine(name string, line int) bool {
+	return rep.unknown.omitsLine(name, line) || rep.scope != WholeLogs && rep.ignored[name].Has(line)
+}
+
 // readShared is like src.ReadRaw, but skips the files that are left out and blanks the lines that are.
 func (rep *Report) readShared(
 	ctx context.Context, src *parser.Source, phase *progress.Phase, fn func(parser.RawLine),
 ) []diagnosis.Source {
 	names := rep.logs.members[src.Name]
 	return src.ReadRaw(ctx, rep.input.Limits, func(l parser.RawLine) {
-		if phase.Add(1); l.Member < len(names) && rep.unknown.omitsLine(names[l.Member], l.Number) {
+		if phase.Add(1); l.Member < len(names) && rep.omitsLine(names[l.Member], l.Number) {
 			if rep.unknown.omitsFile(names[l.Member]) {
 				return
 			}

@@ -1,5 +1,7 @@
 package bundle
 
+import "zlog/internal/data/diagnosis"
+
 // lineSet holds line numbers by log name.
 type lineSet map[string]*lineNumbers
 
@@ -12,8 +14,7 @@ func (s lineSet) add(source string, from, to int) {
 	}
 	for line := max(from, 1); line <= to; line++ {
 		if !n.has(line) {
-			n.bits = append(n.bits, make([]uint64, max(0, line/64+1-len(n.bits)))...)
-			n.bits[line/64] |= 1 << (line % 64)
+			n.bits.Add(line, 1)
 			n.count++
 		}
 	}
@@ -21,11 +22,11 @@ func (s lineSet) add(source string, from, to int) {
 
 // lineNumbers is a bit set, because an excerpt often has most of the lines of a log.
 type lineNumbers struct {
-	bits  []uint64
+	bits  diagnosis.LineSet
 	count int
 }
 
 // has reports whether line is in n, which may be nil.
 func (n *lineNumbers) has(line int) bool {
-	return n != nil && line >= 0 && line/64 < len(n.bits) && n.bits[line/64]&(1<<(line%64)) != 0
+	return n != nil && n.bits.Has(line)
 }

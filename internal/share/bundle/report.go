@@ -49,7 +49,8 @@ type Report struct {
 	cited    map[string][]int  // sorted line numbers by log name, as in original
 	logs     logIndex
 	unknown  unknownFiles
-	dir      string // the directory that contains all sources, which is omitted from their names
+	ignored  map[string]diagnosis.LineSet // the lines of other programs, by log name
+	dir      string                       // the directory that contains all sources, which is omitted from their names
 }
 
 // Redact returns a redacted copy of o's result, with the lines around its evidence.
@@ -92,7 +93,7 @@ func newReport(in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope, u
 	r.KeepCommands(func() []string { return cachedCommands(set) })
 	return &Report{
 		Redactor: r, input: in, scope: scope, outcome: o,
-		original: res, cited: citedLines(res), dir: dir, unknown: unknown,
+		original: res, cited: citedLines(res), dir: dir, unknown: unknown, ignored: ignoredLines(o.Result),
 	}
 }
 

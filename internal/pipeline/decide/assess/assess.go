@@ -84,7 +84,7 @@ func Reason(r *diagnosis.Result) diagnosis.Reason {
 	case r.HasLimitation(diagnosis.WarningsOnly):
 		return diagnosis.OnlyWarnings
 	case r.HasLimitation(diagnosis.NotCollected), r.HasLimitation(diagnosis.LinesMixed),
-		r.HasLimitation(diagnosis.Unobserved):
+		r.HasLimitation(diagnosis.Unobserved), r.HasLimitation(diagnosis.NoZitiLines):
 		return diagnosis.Incomplete
 	case r.CountUnexplained() > 0:
 		return diagnosis.UnknownErrors

@@ -1,0 +1,51 @@
+package summary
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// maxPastedLines is the length up to which an input is taken for a paste.
+const maxPastedLines = 60
+
+// UnquotedErrorsNote names the known errors of a short input that are neither findings nor among the quoted lines.
+// Whoever pastes a few lines is asking about each of them.
+func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) []string {
+	if r.Excerpt == nil || r.Excerpt.Lines > maxPastedLines || a.Finding == nil || len(a.Suppressed) > 0 {
+		return nil
+	}
+	mentioned := map[string]bool{a.Finding.ID: true}
+	for _, row := range a.Rows {
+		mentioned[row.Finding.ID] = true
+	}
+	isCited := map[string]bool{}
+	for _, d := range slices.Concat(r.Diagnoses, r.Inconclusive) {
+		for _, e := range d.Evidence {
+			isCited[e.Signature] = true
+			isSameLine := func(l EvidenceLine) bool { return l.Source == e.Source && l.Line == e.Line }
+			if slices.ContainsFunc(quoted, isSameLine) {
+				mentioned[e.Signature] = true
+			}
+		}
+	}
+	var titles []string
+	for _, s := range r.Signatures {
+		isError := s.AliasOf == "" && s.Severity.Rank() >= diagnosis.Warning.Rank()
+		hasOwnLine := isCited[s.ID] || !s.Covered && !isOnLineOfDoubt(r, &s)
+		if isError && hasOwnLine && !mentioned[s.ID] && !slices.Contains(titles, s.Title) {
+			titles = append(titles, s.Title)
+		}
+	}
+	if len(titles) == 0 {
+		return nil
+	}
+	return []string{"Also logged: " + EnsurePeriod(strings.Join(titles, "; "))}
+}
+
+// isOnLineOfDoubt reports whether s seems to be a second match of the line that an inconclusive answer is about.
+// Covered says that only of findings.
+func isOnLineOfDoubt(r *diagnosis.Result, s *diagnosis.Signature) bool {
+	return len(r.Inconclusive) > 0 && r.Inconclusive[0].First.Equal(s.First.Time)
+}
