@@ -118,7 +118,11 @@ func (s *Scope) Source(name string) *diagnosis.Source {
 // EndsLog reports whether a line is the last of its log, counting the newer files of a rotation.
 func (s *Scope) EndsLog(line event.Position) bool {
 	source := s.Source(line.Source)
-	return line.Line >= source.Lines-source.Blank && !s.History.Plan.IsContinued(line.Source)
+	last := source.Lines
+	for source.IgnoredLines.Has(last) {
+		last--
+	}
+	return line.Line >= last-source.Blank && !s.History.Plan.IsContinued(line.Source)
 }
 
 // Parse parses a record again, since a match keeps only its text.
