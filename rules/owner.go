@@ -2,9 +2,11 @@ package rules
 
 import (
 	"slices"
+	"strings"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -40,6 +42,7 @@ type claim struct {
 	confirmed, possible []Cause           // of sig
 	inner               innerError
 
+	isLocalError     bool // the reason is in the host itself, such as a full disk
 	reasonHasSteps   bool
 	reasonNamesCause bool // it says what is wrong, and not only that a connection failed
 }
@@ -60,6 +63,8 @@ func (l *LineContext) chooseAdviser(c claim) adviser {
 	switch {
 	case !c.reasonHasSteps:
 		return bySignature
+	case c.isLocalError && l.set.RetrySettings(c.sig) == nil && slices.ContainsFunc(c.steps, repairsDamage):
+		return bySignature // a failed write leaves damage that no retry undoes
 	case !canRepair, c.inner == knownCause && presumesCause:
 		return byReason
 	case c.reasonNamesCause && c.sig.Operation != "":
@@ -77,11 +82,14 @@ func isRepair(st RemediationStep) bool {
 	return !st.Purpose.Looks() && st.Purpose != diagnosis.ToPrevent
 }
 
+// repairsDamage reports whether a step replaces what a failure has left, such as an enrollment or a data directory.
+func repairsDamage(st RemediationStep) bool { return st.Risky && (st.Recipe != "" || st.Impact != "") }
+
 // advise gives m, which has the causes and the steps of its reason, those that the reader gets.
 func (l *LineContext) advise(m *Meaning, c claim) {
 	var forConfirmed int
 	c.steps, forConfirmed = l.selectSteps(l.withOwnUnit(l.offered(c.sig.Steps.Get())), lineAdvice)
-	c.reasonHasSteps = len(m.Steps) > 0
+	c.reasonHasSteps, c.isLocalError = len(m.Steps) > 0, m.Reason != nil && m.Reason.Owner == "self"
 	if len(c.confirmed) == 0 {
 		c.inner = l.judgeInnerError(c.sig, m.Reason)
 	}
@@ -119,18 +127,28 @@ func (l *LineContext) causesLeft(c claim) []Cause {
 	return nil
 }
 
-// HandOver returns the steps of the rule that takes a plan over. Of the former steps, it keeps what restores the
-// service whatever the cause and, if the new ones have no confirmation, that too.
+// HandOver returns the steps of the rule that takes a plan over. If they lack one, it keeps the former restore, the
+// start that applies any repair, and the confirmation.
 func HandOver(former, steps []diagnosis.Step) []diagnosis.Step {
-	lacking := func(purpose diagnosis.Purpose) []diagnosis.Step {
-		serves := func(st diagnosis.Step) bool { return st.Purpose == purpose && st.Case == "" }
+	lacking := func(serves func(diagnosis.Step) bool) []diagnosis.Step {
 		if slices.ContainsFunc(steps, serves) {
 			return nil
 		}
-		return generic.Filter(former, serves)
+		return generic.Filter(former, func(st diagnosis.Step) bool { return serves(st) && st.Case == "" })
 	}
-	return slices.Concat(lacking(diagnosis.ToRestore), steps, lacking(diagnosis.ToConfirm))
+	restores := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRestore }
+	confirms := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToConfirm }
+	return slices.Concat(lacking(restores), steps, lacking(onlyStarts), lacking(confirms))
 }
+
+// onlyStarts reports whether a step unconditionally starts or restarts a process, and does nothing else.
+func onlyStarts(st diagnosis.Step) bool {
+	verb, _, _ := strings.Cut(st.Do, " ")
+	isStart := verb == "Start" || verb == "Restart"
+	return isStart && st.Purpose == diagnosis.ToRepair && startAction().MatchString(st.Script)
+}
+
+var startAction = textutil.LazyRegexp(`@(?:re)?start `)
 
 // placeInnerSteps puts the steps for the inner error where the rule asks for them. The rule confirms the whole repair.
 func (l *LineContext) placeInnerSteps(steps []diagnosis.Step) (out []diagnosis.Step) {

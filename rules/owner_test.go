@@ -3,6 +3,8 @@ package rules
 import (
 	"strings"
 	"testing"
+
+	"zlog/internal/data/diagnosis"
 )
 
 const ownerPack = `
@@ -10,6 +12,7 @@ attempts: [{name: connect, failure: cannot connect}]
 reasons:
   - {id: no-host, summary: no such host, class: dns, meaning: Unknown., texts: [no such host], steps: [{repair: Fix DNS.}]}
   - {id: refused, summary: refused, class: refused, meaning: Down., texts: [connection refused], steps: [{repair: Listen.}]}
+  - {id: full, summary: full, class: resource, owner: self, meaning: Full., texts: [no space left], steps: [{repair: Free.}]}
 recipes:
   - {id: recipe-renew, title: Renew, steps: [{do: Issue.}, {do: Install.}]}
 signatures:
@@ -46,14 +49,16 @@ func planFor(t *testing.T, line string, steps ...string) string {
 func TestDescribe_OneRuleSuppliesTheSteps(t *testing.T) {
 	const own, placed = "[{repair: Open.}, {confirm: Test.}]", "[{recipe: inner-error}, {repair: Restart.}]"
 	for name, c := range map[string][2]string{
-		"the error names a cause":     {planFor(t, "no such host", own), "Fix DNS. Test."},
-		"it only says what failed":    {planFor(t, "connection refused", own), "Open. Test."},
-		"the rule has no repair":      {planFor(t, "connection refused", "[{check: Look.}]"), "Listen."},
-		"it has a confirmed cause":    {planFor(t, "proxy: no such host", "[{repair: Open.}, {repair: Bypass., for: proxied}]"), "Bypass."},
-		"it places the error itself":  {planFor(t, "no such host", placed), "Fix DNS. Restart."},
-		"there is no error to place":  {planFor(t, "cannot connect", placed), "Restart."},
-		"a user wrote the steps":      {planFor(t, "no such host", own, "[{check: Call us.}]"), "Call us."},
-		"only more text could decide": {planFor(t, "", "[{repair: Bypass., for: proxied}, {repair: Open., for: not proxied}]"), "Open."},
+		"the error names a cause":      {planFor(t, "no such host", own), "Fix DNS. Test."},
+		"it only says what failed":     {planFor(t, "connection refused", own), "Open. Test."},
+		"the rule has no repair":       {planFor(t, "connection refused", "[{check: Look.}]"), "Listen."},
+		"it has a confirmed cause":     {planFor(t, "proxy: no such host", "[{repair: Open.}, {repair: Bypass., for: proxied}]"), "Bypass."},
+		"it places the error itself":   {planFor(t, "no such host", placed), "Fix DNS. Restart."},
+		"there is no error to place":   {planFor(t, "cannot connect", placed), "Restart."},
+		"a failed write leaves damage": {planFor(t, "no space left", "[{recipe: recipe-renew, risky: true, for: any}]"), "Issue. Install."},
+		"the rule repairs none":        {planFor(t, "no space left", own), "Free. Test."},
+		"a user wrote the steps":       {planFor(t, "no such host", own, "[{check: Call us.}]"), "Call us."},
+		"only more text could decide":  {planFor(t, "", "[{repair: Bypass., for: proxied}, {repair: Open., for: not proxied}]"), "Open."},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %q, want %q", name, c[0], c[1])
@@ -77,5 +82,16 @@ func TestDescribe_LogsDecideBetweenAlternatives(t *testing.T) {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %q, want %q", name, c[0], c[1])
 		}
+	}
+}
+
+func TestHandOver_KeepsTheStartThatAppliesARepair(t *testing.T) {
+	start := diagnosis.Step{Do: "Start it.", Script: "@start ziti-router", Purpose: diagnosis.ToRepair}
+	fix := diagnosis.Step{Do: "Edit, and restart.", Script: "@restart ziti-router", Purpose: diagnosis.ToRepair}
+	if got := HandOver([]diagnosis.Step{fix, start}, []diagnosis.Step{{Do: "Free."}}); len(got) != 2 || got[1].Do != start.Do {
+		t.Errorf("got %v, want the new step and the start", got)
+	}
+	if got := HandOver([]diagnosis.Step{start}, []diagnosis.Step{start}); len(got) != 1 {
+		t.Errorf("got %v, want one start", got)
 	}
 }

@@ -75,5 +75,8 @@ func withFix(steps []diagnosis.Step, do string) []diagnosis.Step {
 	if at < 0 {
 		at = len(steps)
 	}
+	for at > 0 && steps[at-1].Purpose == diagnosis.ToInvestigate && steps[at-1].Case == "" {
+		at-- // no repair depends on it, and the cause is known
+	}
 	return slices.Insert(steps, at, diagnosis.Step{Do: do, Purpose: diagnosis.ToPrevent})
 }

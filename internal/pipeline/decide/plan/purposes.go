@@ -123,18 +123,21 @@ func isForRecurrence(steps []diagnosis.Step) bool {
 	return generic.Every(steps, withPurpose("", diagnosis.ToPrevent))
 }
 
-// orderForOngoing gives an ongoing incident what restores the service, then the other steps, and then a confirmation.
+// orderForOngoing gives an ongoing incident what restores the service, then the other steps, a confirmation, and last
+// what prevents the next one.
 func (d *draft) orderForOngoing() {
 	if d.Past() {
 		return
 	}
-	var restores, others, confirmation []diagnosis.Step
+	var restores, others, confirmation, prevention []diagnosis.Step
 	for _, st := range d.Remediation {
 		switch {
 		case restoresService(st):
 			restores = append(restores, st)
 		case confirmsPlan(st): // a rule's own follows those of its recipes
 			confirmation = []diagnosis.Step{st}
+		case d.onlyPrevents(st):
+			prevention = append(prevention, st)
 		default:
 			others = append(others, st)
 		}
@@ -142,7 +145,16 @@ func (d *draft) orderForOngoing() {
 	if confirmation == nil && d.leads() {
 		confirmation = d.confirmation()
 	}
-	d.Remediation = append([]diagnosis.Step{}, slices.Concat(restores, others, confirmation)...)
+	d.Remediation = append([]diagnosis.Step{}, slices.Concat(restores, others, confirmation, prevention)...)
+}
+
+// onlyPrevents reports whether a step can wait until the outage is over. In a plan without a repair, such as that of a
+// bug with an upgrade, prevention is the fix.
+func (d *draft) onlyPrevents(st diagnosis.Step) bool {
+	if st.Purpose != diagnosis.ToPrevent || st.Case != "" || d.Defect != nil {
+		return false
+	}
+	return slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToRepair))
 }
 
 // leads reports whether the finding is a problem in its own right.

@@ -92,6 +92,8 @@ func TestOrderForOngoing(t *testing.T) {
 	ordered := after((*draft).orderForOngoing)
 	check(t, []row{
 		{"restore first, and confirm last", ordered("failed 0", having(confirm, look, repair, restore)), "Restore. Look. Repair. Confirm."},
+		{"prevention can wait", ordered("failed 0", having(repair, prevent, confirm)), "Repair. Confirm. Prevent."},
+		{"unless it is the only fix", ordered("failed 0", having(restore, prevent, confirm)), "Restore. Prevent. Confirm."},
 		{"one confirmation is enough", ordered("failed 0", having(step{Purpose: diagnosis.ToConfirm}, repair, confirm)), "Repair. Confirm."},
 		{"an alternative keeps its place", ordered("failed 0", having(look, restore.WithCase("down"), confirm)), "Look. If down, restore. Confirm."},
 		{"a missing confirmation is added", ordered("unenrolled 0", having(repair)), "Repair. by-retry"},
