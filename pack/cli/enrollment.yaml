@@ -39,7 +39,7 @@ signatures:
         repair: Add new-token.jwt in the tunneler, or create an identity file with it.
         command: ziti edge enroll new-token.jwt
         run-on: the device
-      - case: the token is for a router that `ziti edge list edge-routers` shows as offline
+      - case: the token is for a router that `ziti edge list edge-routers 'limit none'` shows as offline
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: do not do this for a working router. It immediately revokes the router's certificate.

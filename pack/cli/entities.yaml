@@ -221,7 +221,7 @@ signatures:
         if: {not-text: [cannot delete router identity, cannot delete system]}
       - id: router-identity
         cause: The identity belongs to a router of the same name.
-        check: look for that name in `ziti edge list edge-routers`.
+        check: look for that name in `ziti edge list edge-routers 'limit none'`.
         confirmed-by: [cannot delete router identity]
         if: {not-text: [cannot delete system]}
     steps:

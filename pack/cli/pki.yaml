@@ -159,14 +159,14 @@ signatures:
     causes:
       - {id: key-already-exists, if: {text: [a key already exists, a CSR already exists]}}
     steps:
-      - case: to create a separate key and certificate
-        repair: Repeat the command with a different file name.
-        for: not key-already-exists
       - case: to use the existing key with `--key-file`, or to replace a server or client certificate
         repair: Back up the PKI directory and repeat the command with `--allow-overwrite`.
         warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
+        for: not key-already-exists
+      - case: to create a separate key and certificate
+        repair: Repeat the command with a different file name.
         for: not key-already-exists
       - repair: Use the existing file, or choose a different file name. This command has no option to overwrite it.
         for: key-already-exists

@@ -261,7 +261,7 @@ signatures:
       - cause: No edge router policy includes the identity.
         check: run `ziti edge list edge-router-policies`.
       - cause: The identity or router is missing a role attribute that the policy requires.
-        check: run `ziti edge list edge-routers`.
+        check: run `ziti edge list edge-routers 'limit none'`.
     steps:
       - check: >-
           List the edge router policies. If one is meant to include the identity, correct the role attributes instead.
@@ -322,7 +322,7 @@ signatures:
     meaning: The identity and the service share routers, but none of them is connected to the controller.
     causes:
       - cause: The routers are down or cannot reach the controller.
-        check: look at `Online` in `ziti edge list edge-routers`.
+        check: look at `Online` in `ziti edge list edge-routers 'limit none'`.
     steps:
       - check: Find the offline routers.
         command: ziti edge list edge-routers 'true limit none'
@@ -392,7 +392,7 @@ signatures:
       test message.
     steps:
       - check: Check that an edge router is online, and start one if none is.
-        command: ziti edge list edge-routers
+        command: ziti edge list edge-routers 'limit none'
         expect: true in the ONLINE column of at least one row.
       - repair: >-
           If you passed `--ext-jwt-signer`, repeat the test without it. If that passes, check the signer's settings.

@@ -285,7 +285,7 @@ signatures:
       forwarded client certificate.
     causes:
       - cause: The caller sent proxy headers but is not an enrolled router on this network.
-        check: a router shown as online in `ziti edge list edge-routers` has a known certificate.
+        check: a router shown as online in `ziti edge list edge-routers 'limit none'` has a known certificate.
       - cause: The forwarded certificate cannot be parsed.
         confirmed-by: [COULD_NOT_PARSE_PROXY_CERT, COULD_NOT_PARSE_x509_FROM_DER]
     steps:
@@ -425,6 +425,7 @@ diagnoses:
       A client that has just enrolled can reach a cluster member to which the enrollment has not yet been replicated.
     remedy:
       - repair: Reload the identity or restart the client, so that it authenticates again. It needs no new enrollment.
+      - confirm: Confirm that the client authenticates and lists its services.
       - prevent: In scripts, wait a few seconds between enrolling an identity and using it.
     confirm:
       - command: ziti edge list identities 'true limit none' -j

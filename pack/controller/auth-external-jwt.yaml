@@ -97,12 +97,13 @@ signatures:
         expect: the same `issuer` and `audience`, and a `claimsProperty` that the token has.
       - case: one differs
         repair: Correct it at the provider or in the signer.
+      - case: valid tokens fail intermittently and several signers share signing keys
+        repair: Upgrade the controllers to 2.1.0 or later.
+        versions: '>=2.0 <2.1'
       - case: all users are affected
         check: Check that the controller can reach the provider and whether the signer changed.
       - case: otherwise
         check: Check that an identity has the user's external ID and that its auth policy allows the signer.
-      - prevent: If valid tokens fail intermittently and several signers share signing keys, upgrade to 2.1.0 or later.
-        versions: '>=2.0 <2.1'
     see-also: >-
       In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
       with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
@@ -234,8 +235,8 @@ signatures:
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
         for: not internal-id
-      - case: the logged value is the right kind of ID for your users
-        repair: Make it the external ID of the user's identity.
+      - case: the user has an identity, and other users are not affected
+        repair: Set that identity's external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
         for: not internal-id
@@ -383,7 +384,7 @@ signatures:
       - id: jwks-fetch-denied-2
         if: {text: [jwksFetch.denied, jwksFetch.allowedHostnames, jwksFetch.blockPrivateAddresses]}
     steps:
-      - check: Find the blocking setting in the `error` field.
+      - check: Check that the endpoint in the error is your provider's JWKS URL. The error also names what blocks it.
       - repair: >-
           If the endpoint is correct and `deniedHostnames` or `deniedIPs` blocks it, narrow or remove only the
           matching entry. An allow list cannot override it.
@@ -434,13 +435,15 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - check: Compare `issuer` with each signer's, including any trailing slash. `knownIssuers` lists them, if logged.
-      - repair: If the issuer is your provider and has no signer, create one using the options in `--help`.
-        command: ziti edge create ext-jwt-signer --help
-      - repair: If the signer's issuer has a typo, set it to the logged value.
+      - case: the signer's issuer has a typo
+        repair: Set it to the logged value.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -l {.issuer}
         warning: >-
           use only your own provider's issuer, because its tokens will grant network access. Tokens from the old
           issuer stop working by the next controller restart. In 2.x, the update clears the signer's tags.
+      - case: the issuer is your provider and has no signer
+        repair: Create one using the options in `--help`.
+        command: ziti edge create ext-jwt-signer --help
     see-also: >-
       In 2.0 and later, only enrollment logs this message. Authentication with an unknown issuer logs `none of which
       were valid`.

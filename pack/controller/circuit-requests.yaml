@@ -191,7 +191,7 @@ signatures:
       lists one pair of router IDs per terminator.
     causes:
       - cause: Neither router has a link listener that the other can reach, and no public router connects them.
-        check: run `ziti fabric list links` and `ziti fabric list routers`.
+        check: run `ziti fabric list links` and `ziti fabric list routers 'limit none'`.
       - cause: A firewall, wrong advertised address or expired certificate is blocking the link.
         check: look for link dial errors in the router logs, and run `ziti fabric inspect links`.
       - cause: >-
@@ -200,9 +200,9 @@ signatures:
           the controller logged `heartbeat not received in time` for the router earlier. Run `ziti fabric validate
           router-links 'name="ROUTER"'`.
       - cause: The only intermediate router is set to no-traversal.
-        check: look at the No Traversal column in `ziti fabric list routers`.
+        check: look at the No Traversal column in `ziti fabric list routers 'limit none'`.
       - cause: An intermediate router is disconnected from this controller.
-        check: look at the Online column in `ziti fabric list routers`, logged in to this controller.
+        check: look at the Online column in `ziti fabric list routers 'limit none'`, logged in to this controller.
       - cause: The dialer and listener have no link group in common.
         check: compare `link.dialers.groups` with `link.listeners.groups` in the router configurations.
     steps:

@@ -97,7 +97,8 @@ signatures:
           without a persistent volume.
         check: run `openssl x509 -noout -fingerprint -sha1 -dates -in <file>` on the router's certificate.
       - cause: Two hosts share the router ID, and only one has the renewed certificate.
-        check: '`ziti edge list edge-routers` shows the router online while the rejections continue.'
+        check: >-
+          `ziti edge list edge-routers 'limit none'` shows the router online while the rejections continue.
       - cause: The controller's database was restored from a backup that predates the renewal.
         check: several routers have been rejected since the restore.
     steps:

@@ -341,7 +341,7 @@ signatures:
         if: {text: [enrollment without certificate, could not convert message]}
       - {id: error-logged, if: {text: [enrollment failed]}}
     steps:
-      - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers -j`.
+      - check: Compare the router's certificate with the `fingerprint` in `ziti edge list edge-routers 'limit none' -j`.
         command: openssl x509 -noout -fingerprint -sha1 -enddate -in {.file|the certificate file}
         expect: the same value, ignoring case and colons.
         run-on: the router's host

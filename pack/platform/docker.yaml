@@ -41,6 +41,10 @@ signatures:
         command: docker compose up -d --force-recreate {.compose-service|the Compose service}
         run-on: the container host
         warning: files outside the container's volumes are lost.
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
+        run-on: the container host
       - prevent: Upgrade the image to 0.22.21 or later, which no longer exits.
     samples:
       match: ['ERROR: refusing to clobber non-empty Ziti identity file anna.json with contents of env var ZITI_IDENTITY_JSON!']
@@ -124,26 +128,34 @@ signatures:
         command: 'docker ps; @show-port {port}'
         run-on: the container host
         for: [any, not no-address]
-      - repair: If it is a leftover container, stop it.
+      - case: it is a leftover container
+        repair: Stop it.
         command: docker stop {.container}
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
         for: not address-already-in or no-address
-      - repair: If it is a leftover host process, stop and disable its service.
+      - case: it is a leftover host process
+        repair: Stop and disable its service.
         run-on: the container host
         warning: confirm that it is unused; stopping a working controller or router causes an outage.
-        for: address-already-in
-      - repair: >-
-          If the port is legitimately in use, choose another with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`
-          and start the container.
-        command: docker compose up -d
+        if: {text: [address already in use]}
+      - case: the port is legitimately in use
+        repair: Choose another with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`.
         run-on: the container host
         warning: >-
           change the port only before the first startup; existing routers and clients would keep dialing the old one.
         for: [any, not no-address]
+      - repair: Start the container.
+        command: docker compose up -d
+        run-on: the container host
+        for: [any, not no-address]
       - repair: Correct or remove the host address in the container's `ports` or `-p` option, and start the container.
         run-on: the container host
         for: no-address
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
+        run-on: the container host
 
   - id: container-volume-not-writable
     title: 'Container cannot write to its volume: permission denied'

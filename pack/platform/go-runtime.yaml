@@ -228,6 +228,7 @@ signatures:
     steps:
       - repair: Keep this dump, and restart the process to clear the deadlock.
         warning: this drops its connections until clients reconnect.
+      - confirm: Confirm that the operation that hung now completes.
       - prevent: Upgrade to the latest version, since a deadlock is a bug.
       - prevent: If that version also hangs in {crash.function|the same function}, report it with the full dump.
     samples:

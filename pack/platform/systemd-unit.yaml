@@ -273,17 +273,15 @@ signatures:
       - check: Check which capabilities the unit needs and whether the host is a container.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt
         run-on: the host
-      - repair: >-
-          If the host is a container without one of them, grant it that capability, or move the service to a VM or
-          physical host.
+      - case: the tunneler only hosts services
+        repair: Override the unit to use `ziti-edge-tunnel run-host` and an empty `AmbientCapabilities=`.
+        run-on: the host
+        if: {only-for: [edge-tunnel]}
+      - case: the host is a container without one of them
+        repair: Grant it that capability, or move the service to a VM or physical host.
         run-on: the container host
         warning: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
         risky: true
-      - repair: >-
-          If the tunneler only hosts services, override the unit to use `ziti-edge-tunnel run-host` and an empty
-          `AmbientCapabilities=`.
-        run-on: the host
-        if: {only-for: [edge-tunnel]}
 
   - id: service-with-two-start-commands
     title: systemd unit has a second ExecStart or another invalid setting

@@ -240,6 +240,10 @@ signatures:
         run-on: its host
         for: any
         if: {only-for: [controller, router]}
+      - confirm: Confirm that the process is running, and that its memory use levels off under load.
+        command: ps -eo pid,rss,comm --sort=-rss | head
+        expect: an RSS, in KiB, that stops growing between runs.
+        run-on: the affected host
 
   - id: security-module-denied-selinux
     title: SELinux denied access to an OpenZiti process

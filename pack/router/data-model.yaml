@@ -38,7 +38,7 @@ signatures:
         check: the router also logs `unable to connect controller`.
         confirmed-by: [error to subscribing]
       - cause: The router and controller versions may be too far apart.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
         confirmed-by: [could not unmarshal, could not marshal]
     steps:
       - check: Check whether the router has resynced, which takes up to 30 seconds.
@@ -186,7 +186,7 @@ signatures:
       - cause: There may be too many API sessions for a slow network or an overloaded controller.
         confirmed-by: [timeout]
       - cause: The controller and router versions may be too far apart.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
         confirmed-by: [syncStrategy, sync headers, legacy sync logic]
       - {id: sync-strategy, if: {text: [syncStrategy, sync headers, legacy sync logic]}}
     steps:
@@ -220,7 +220,7 @@ signatures:
     meaning: The router could not parse a message from a controller. It exited, dropping all of its connections.
     causes:
       - cause: The controller and router versions are incompatible.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
       - cause: The router has a bug.
         check: the panic recurs when the versions match.
     steps:

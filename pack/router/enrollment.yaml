@@ -157,11 +157,12 @@ signatures:
       - {id: could-not-parse, if: {text: [could not parse engine string]}}
       - {id: http-status-500, if: {text: ['HTTP status [500', 'HTTP status [503']}}
     steps:
-      - repair: Enroll again with the existing key's type. For an RSA key, change EC to RSA.
+      - repair: Enroll again with the existing key's type, and start the router. For an RSA key, change EC to RSA.
         command: |-
           sudo env -C /var/lib/ziti-router ziti router enroll config.yml \
             --jwt {.jwt|the absolute path of the token file} -a EC &&
-          @restore-owner ziti-router
+          @restore-owner ziti-router &&
+          @start ziti-router
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
@@ -182,11 +183,12 @@ signatures:
         command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
         for: http-status-500
-      - repair: Enroll again with the same token.
+      - repair: Enroll again with the same token, and start the router.
         command: |-
           @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router
-        expect: '"registration complete".'
+          @restore-owner ziti-router &&
+          @start ziti-router
+        expect: '"registration complete". If the token is rejected, see `zlog rules show recipe-enrol-router`.'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the

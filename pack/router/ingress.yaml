@@ -80,7 +80,9 @@ signatures:
       - cause: >-
           The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
           seconds.
-        check: the router logs `unable to connect controller`, and `ziti edge list edge-routers` shows it as offline.
+        check: >-
+          the router logs `unable to connect controller`, and `ziti edge list edge-routers 'limit none'` shows it as
+          offline.
       - cause: The router did not recover from a controller restart, as seen in 1.6.14 and earlier after long uptime.
         check: the router logs a successful reconnect, but every new client still fails.
       - cause: In an HA cluster, the controller that issued the client's legacy API session is offline.

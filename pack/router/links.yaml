@@ -56,7 +56,7 @@ signatures:
         cause: The interface or address in this router's `link.dialers.bind` no longer exists.
         if: {text: [no network interface found]}
       - cause: The peer router is down or restarting.
-        check: review the Online column of `ziti fabric list routers`.
+        check: review the Online column of `ziti fabric list routers 'limit none'`.
         if: {state: connect-fails}
       - cause: The peer's advertised address is unreachable because it is private, firewalled or not port-forwarded.
         check: >-
@@ -235,7 +235,8 @@ signatures:
       - cause: The intended router's address now points to this router.
         check: review DNS records and port forwarding.
       - cause: This router was enrolled under a new ID, and its peers still dial the old ID.
-        check: '`ziti fabric list routers` shows the old router as offline.'
+        check: >-
+          `ziti fabric list routers 'limit none'` shows the old router as offline.
     steps:
       - check: Find the address of {dialedRouterId|the intended router} in the Listeners column.
         command: ziti fabric list routers 'limit none'

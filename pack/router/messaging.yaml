@@ -162,7 +162,7 @@ signatures:
     meaning: A router's response to a route request was incomplete or contradictory.
     causes:
       - cause: The router and controller versions are too far apart.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
 
   - id: controller-cannot-read-message
     title: Controller could not decode a message
@@ -215,7 +215,7 @@ signatures:
     meaning: The controller dropped a malformed or unrecognized message from a router, a peer controller or the CLI.
     causes:
       - cause: The sender and controller versions are too far apart.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
     steps:
       - check: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers 'true limit none'
@@ -281,7 +281,7 @@ signatures:
     meaning: The router dropped a malformed message from a controller or client.
     causes:
       - cause: The sender and router versions are too far apart.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
 
   - id: router-tunneler-data-unreadable
     title: Router tunneler could not parse a service config or app data

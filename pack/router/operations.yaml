@@ -168,7 +168,7 @@ signatures:
         check: '`unable to connect controller` or a reconnect follows.'
         if: {not-text: [could not unmarshal]}
       - cause: The controller and router versions may be too far apart.
-        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        check: compare the Version column of `ziti fabric list routers 'limit none'` with the controller's version.
         confirmed-by: [unmarshal]
       - {id: unreadable-hello, if: {text: [could not unmarshal]}}
       - {id: not-sent, if: {text: [could not send]}}

@@ -112,7 +112,8 @@ signatures:
       - cause: The router was cloned from another router's host or volume, including its cached data model.
         check: the router in `conflictingRouter` is still running.
       - cause: A replacement router reuses the files of an old router that still exists in the controller.
-        check: '`ziti edge list edge-routers` shows that the router in `conflictingRouter` is no longer in use.'
+        check: >-
+          `ziti edge list edge-routers 'limit none'` shows that the router in `conflictingRouter` is no longer in use.
     steps:
       - check: Find the terminator's owner.
         command: ziti fabric list terminators 'id="{terminatorId}"'

@@ -31,7 +31,11 @@ signatures:
         for: peer-error-unknown
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-        expect: one identity, with `disabled` false.
+        expect: one identity, with `disabled` false. An empty list means that it was deleted.
+      - case: the identity no longer exists
+        repair: Enroll the client with a new one. For zrok, disable the environment and enable it again.
+        warning: disabling a zrok environment deletes its shares, including reserved ones.
+        risky: true
       - case: it is disabled and should have access
         repair: Enable it in the console, or wait for its lockout to end.
       - case: the controller rejects its password or token
@@ -39,10 +43,6 @@ signatures:
       - case: its certificate has expired or was replaced
         repair: Create a new token, and enroll the client with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - case: the identity no longer exists
-        repair: Enroll the client with a new one. For zrok, disable the environment and enable it again.
-        warning: disabling a zrok environment deletes its shares, including reserved ones.
-        risky: true
     samples:
       match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
 
