@@ -145,7 +145,7 @@ diagnoses:
         warning: verify the identity first, because it will receive the service's traffic.
         for: no-service-policy
         risky: true
-      - case: a tunneler hosts it and `ziti edge list service configs` shows no host config
+      - case: a tunneler hosts the service and it has no host config
         repair: Add a host config.
         command: zlog rules show recipe-add-host-config
         for: no-host-config
@@ -153,7 +153,8 @@ diagnoses:
         recipe: recipe-give-output-back
         for: no-router-policy or router-offline
       - case: otherwise
-        check: Look for a bind error in the log. If there is none, the tunneler may need a restart.
+        check: >-
+          Look for a bind error in the log. If there is none, the hosting tunneler or application may need a restart.
         command: '@log-last ziti-edge-tunnel 200'
         run-on: '{dial.host|the hosting tunneler}'
       - confirm: Confirm that the service has a terminator again.
@@ -196,25 +197,15 @@ diagnoses:
         for: others-succeed
       - repair: Correct the DNS entry or the firewall rule that differs for {dial.host|the hosting tunneler}.
         for: others-succeed
-      - check: Check whether anything listens at {dial.server|the service's backend address}.
-        command: '@show-ports'
-        expect: that port, on an address that {dial.host|the hosting tunneler} can reach.
-        run-on: the backend server
-        for: not others-succeed
-      - case: the server is not running
-        repair: Start the server at {dial.server|the service's backend address}.
-        for: not others-succeed
-      - case: it listens on another address or port
-        repair: Correct its address in the service's host config, which this command shows.
-        command: ziti edge list service configs {dial.service|the service} -j
-        for: not others-succeed
-      - case: it listens there
-        repair: >-
-          Correct the firewall rule that rejects the port. A tunneler in a container cannot reach its host as localhost.
+      - repair: >-
+          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved,
+          correct the address in the service's host config.
         for: not others-succeed
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
-        expect: a successful connection.
+        expect: >-
+          a successful connection. If a running server still refuses, correct its listen address or its firewall. In a
+          container, localhost is the container itself.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
           Find out from its own log whether the server at {dial.server|the service's backend address} was listening.
@@ -249,10 +240,12 @@ diagnoses:
     remedy:
       - check: Look up the name as the hosting tunneler would.
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
-        expect: no address while the fault lasts.
+        expect: no address if the name or DNS is at fault.
         run-on: '{dial.host|the hosting tunneler}'
-      - case: the name is misspelled or outdated
-        repair: Correct it in the service's host config, which this command shows.
+      - case: the name is not the server's real name
+        repair: >-
+          Correct `address` in the service's host config, or set one in place of `forwardAddress`. This command shows
+          the config.
         command: ziti edge list service configs {dial.service|the service} -j
       - case: it is right but does not resolve
         repair: Restore its DNS record or, if no name resolves there, the resolver.
@@ -341,25 +334,15 @@ diagnoses:
       The overlay delivered dials to {dial.services}, but the hosting side reported {dial.server|the backend server} as
       unreachable. {dial.changed| }
     remedy:
-      - check: >-
-          Check that the host at {dial.server|the service's backend address} is up, and test the port from its own
-          network.
-        command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
-        expect: a successful connection if only the path from {dial.host|the hosting tunneler} is blocked.
-      - case: the server or its host is down
-        repair: Start the server at {dial.server|the service's backend address}.
+      - check: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
         for: server-down
-      - case: the server has moved
-        repair: Correct its address in the service's host config, which this command shows.
-        command: ziti edge list service configs {dial.service|the service} -j
-        for: not others-succeed
-      - case: otherwise
-        repair: >-
-          Allow connections from {dial.host|the hosting tunneler} in the firewalls on the path, or restore the route.
+      - repair: >-
+          If the host is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the path, and
+          correct whichever blocks the port.
         risky: true
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
-        expect: a successful connection.
+        expect: a successful connection. If the server has moved, correct its address in the service's host config.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
           Find out whether the server at {dial.server|the service's backend address} was down, or a firewall or route in

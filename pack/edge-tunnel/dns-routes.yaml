@@ -33,12 +33,12 @@ signatures:
         if: {not-text: [failed to open tun device, utun device, wintun, adapter, start session, set IP address]}
     steps:
       - repair: Reinstall the tunneler to restore wintun.dll, quit other VPN clients, and start it as administrator.
-        run-on: the client
+        run-on: the affected host
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
         for: wintun
         risky: true
       - repair: Start the tunneler with `sudo`.
-        run-on: the client
+        run-on: the affected host
         for: utun-device
         risky: true
       - case: the tunneler runs in a container
@@ -61,7 +61,7 @@ signatures:
       - case: the tunneler runs outside a container
         repair: Run the tunneler as root or as the Linux package's service, which has `CAP_NET_ADMIN`.
         command: '@start ziti-edge-tunnel'
-        run-on: the client
+        run-on: the affected host
         if: {platform: package}
         for: not-privileged
         risky: true
@@ -85,7 +85,7 @@ signatures:
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
-        run-on: the client
+        run-on: the affected host
 
   - id: tunneler-dns-refused-by-system
     title: Tunneler cannot register its nameserver with systemd-resolved
@@ -221,21 +221,21 @@ signatures:
       - check: Check that systemd-resolved is running.
         command: systemctl status systemd-resolved
         expect: active (running).
-        run-on: the client
+        run-on: the affected host
       - case: you only host services
         repair: Use `run-host`, which does not configure DNS.
-        run-on: the client
+        run-on: the affected host
       - case: systemd-resolved is stopped
         repair: Enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
-        run-on: the client
+        run-on: the affected host
       - case: it is running
         repair: Install and start D-Bus, or give the tunneler access to the system bus socket.
-        run-on: the client
+        run-on: the affected host
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
-        run-on: the client
+        run-on: the affected host
 
   - id: tunneler-dns-not-set
     title: Tunneler cannot update /etc/resolv.conf
@@ -278,13 +278,7 @@ signatures:
         warning: >-
           the tunneler never refreshes that backup, so check its nameservers first; stale ones break DNS on the host.
         for: backup-location
-      - case: the host can run systemd-resolved
-        repair: Make it the host's resolver and restart the tunneler, which then configures DNS automatically.
-        run-on: the client
-        warning: running as root also works, but gives the tunneler full privileges on the host.
-        for: not-writable
-      - case: otherwise
-        repair: >-
+      - repair: >-
           Back up /etc/resolv.conf and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the
           others. For a container, use its `--dns` option.
         command: |-
@@ -297,9 +291,10 @@ signatures:
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
         for: not-writable
-      - prevent: Keep systemd-resolved enabled, so that the tunneler does not need to edit /etc/resolv.conf.
+      - prevent: Use systemd-resolved, so that the tunneler configures DNS without editing /etc/resolv.conf.
         run-on: the client
-        for: resolved
+        warning: running as root also works, but gives the tunneler full privileges on the host.
+        for: resolved or not-writable
       - confirm: Confirm that an intercepted hostname resolves.
         command: '@resolve {.intercepted-name|an intercepted hostname}'
         expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.

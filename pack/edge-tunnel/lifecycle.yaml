@@ -155,8 +155,8 @@ signatures:
       - repair: Export that config.
         command: ziti edge show config {.config|the config name} > host.json
       - repair: >-
-          Undo the edit in host.json, or correct the addresses, ports and protocols that it allows or dials. Then
-          apply the file.
+          Undo the edit in host.json, or correct what it allows (`allowedPortRanges`, `allowedAddresses`,
+          `allowedProtocols`) or dials (`address`, `port`). Then apply the file.
         command: ziti edge update config {.config|the config name} -f host.json
         warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
     samples:

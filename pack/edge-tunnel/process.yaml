@@ -32,7 +32,7 @@ signatures:
         for: not-directory
       - repair: Make the tunneler's user the owner.
         command: sudo chown -R {owner|the user that runs the tunneler} {folder|the socket directory}
-        run-on: the client
+        run-on: the affected host
         for: not not-directory
       - repair: Restart the tunneler as a service, not manually as root.
         command: '@restart ziti-edge-tunnel'
@@ -42,7 +42,7 @@ signatures:
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
-        run-on: the client
+        run-on: the affected host
 
   - id: tunneler-no-control-socket
     title: Tunneler cannot open its IPC socket
@@ -183,7 +183,7 @@ signatures:
         repair: >-
           Set the variable or `--proxy` to `http://<host>:<port>`. The proxy must allow CONNECT to the controller and
           router ports.
-        run-on: the client
+        run-on: the affected host
       - case: you need no proxy
         repair: Unset the variables. An empty value still counts as a proxy.
         command: sudo systemctl edit ziti-edge-tunnel
@@ -197,7 +197,7 @@ signatures:
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
-        run-on: the client
+        run-on: the affected host
 
   - id: tunneler-settings-restored-after-update
     title: Windows upgrade moved the tunneler's identity files
@@ -323,9 +323,11 @@ signatures:
       - check: Look up the path in the process posture check.
         command: ziti edge list posture-checks 'limit none' -j
         for: not windows-call-failed
-      - repair: If a service is denied, install the executable at that path or give the client's user read access to it.
+      - case: a service is denied and the path is right
+        repair: Install the executable at that path or give the client's user read access to it.
         for: not windows-call-failed
-      - repair: If the path is wrong for every device, correct the posture check.
+      - case: the path is wrong for every device
+        repair: Correct the posture check.
         warning: devices that pass with the old path lose access to every service that requires this check.
         for: not windows-call-failed
     samples:

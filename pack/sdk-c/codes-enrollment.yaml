@@ -176,6 +176,7 @@ signatures:
       - repair: >-
           Enroll again with `--cert=<file> --key=<file>`, including the `=`, using the certificate from that CA and its
           key.
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-key-generation-failed
     title: Client could not generate a private key

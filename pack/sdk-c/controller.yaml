@@ -404,10 +404,10 @@ signatures:
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
-      - repair: >-
-          If another server responds, route the address directly to the controller, without a web proxy or captive
-          portal.
-      - prevent: If the controller responds correctly, upgrade the client.
+      - case: another server responds
+        repair: Route the address directly to the controller, without a web proxy or captive portal.
+      - case: the controller responds correctly
+        repair: Upgrade the client.
         run-on: the client
 
   - id: client-controller-address-changed

@@ -235,7 +235,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops all connections through the tunneler.
-      - prevent: If the error persists, upgrade the client and then the router.
+      - repair: If the error persists, upgrade the client and then the router.
       - check: If you cannot upgrade yet, check whether your security policy allows access without this posture check.
       - repair: If it does, temporarily remove the posture check from the service policy.
         warning: this admits devices that would fail the check.
@@ -345,9 +345,15 @@ signatures:
     steps:
       - check: Check that the host can reach the controller and trusts its certificate.
         command: '@curl https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version, as JSON, with no certificate error.
         run-on: the client
-      - repair: If the certificate is not trusted, enroll with a JWT instead.
-      - repair: If the browser login failed, enroll again and complete it.
+      - case: the controller does not respond
+        repair: Correct the URL, or restore the path to the controller.
+        for: not authentication-failed
+      - case: the certificate is not trusted
+        repair: Enroll with a JWT instead.
+      - case: the browser login failed
+        repair: Enroll again and complete the browser login.
         for: authentication-failed
 
   - id: client-login-window-trouble
@@ -493,5 +499,8 @@ signatures:
       - unaligned 64-bit atomic operation # go, runtime/internal/atomic/unaligned.go
     meaning: This version has a bug that affects only 32-bit builds. The configuration is not at fault.
     steps:
-      - prevent: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
+      - repair: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
       - repair: If you cannot upgrade and the CPU supports it, install a 64-bit operating system and build.
+      - confirm: Start the process, and confirm that it stays up.
+      - prevent: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
+        for: resolved

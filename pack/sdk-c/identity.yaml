@@ -58,6 +58,9 @@ signatures:
           If you still need the identity, restore its file from a backup, or see `zlog rules show
           recipe-enroll-identity`.
         for: [no-such-file, was-removed]
+      - repair: Restart the tunneler so that it loads the file.
+        warning: restarting drops the connections of every identity on this tunneler.
+        for: no-such-file
       - case: the identity file has a `.bak` copy or another backup
         repair: Restore it, and restart the tunneler.
         command: '@restart ziti-edge-tunnel'

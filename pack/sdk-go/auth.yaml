@@ -233,9 +233,11 @@ signatures:
         for: session-lost
       - repair: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
         for: oidc-error
-      - repair: If the retries persist, start the controller or restore the network path to it.
+      - case: the retries persist and the controller does not respond
+        repair: Start the controller or restore the network path to it.
         for: not oidc-error or session-lost
-      - repair: If the controller responds and the errors persist, restart the application.
+      - case: the controller responds and the errors persist
+        repair: Restart the application.
         warning: restarting drops the application's connections.
         for: not oidc-error or session-lost
 
@@ -407,11 +409,9 @@ signatures:
       - confirm: Confirm that the policies allow the connection.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         expect: OKAY. Otherwise, add what it still reports as missing.
-      - investigate: Find the router policy that changed.
-        command: |-
-          ziti edge list edge-router-policies 'limit none' -j
-          ziti edge list service-edge-router-policies 'limit none' -j
-        expect: an `updatedAt` near the end of the incident. Otherwise, a role attribute changed.
+      - investigate: If it recurs, find out whether the identity or the service is missing a router.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: a router count after each name. A 0 shows which one needs a router policy.
         for: resolved
     samples:
       match: ['{"level":"error","msg":"NO_EDGE_ROUTERS_AVAILABLE"}']

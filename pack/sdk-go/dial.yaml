@@ -327,6 +327,7 @@ signatures:
         command: ziti edge list service configs {service} -j
       - case: the name is correct
         repair: Give the hosting side a DNS server that knows it, or use an IP address in host.v1.
+      - confirm: Dial the service again, and confirm that it connects.
     samples:
       match:
         - '{"level":"error","msg":"unable to dial service ''wiki'' (dial failed: dial tcp: lookup wiki.lan on 10.0.0.2:53: no such host)"}'

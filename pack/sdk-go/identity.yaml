@@ -156,8 +156,10 @@ signatures:
     steps:
       - repair: Fix the controller or connection error in the message, then authenticate again.
         for: unexpected-response-code
-      - repair: If a user runs the application, authenticate again and enter a current code.
-      - repair: If the application runs unattended, give it an identity whose auth policy does not require MFA.
+      - case: a user runs the application
+        repair: Authenticate again and enter a current code.
+      - case: the application runs unattended
+        repair: Give it an identity whose auth policy does not require MFA.
         command: ziti edge list auth-policies
 
   - id: go-posture-sending-stopped

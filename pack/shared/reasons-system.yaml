@@ -369,7 +369,7 @@ reasons:
         check: run `sysctl fs.inotify`.
         if: {only-for: [linux]}
     steps:
-      - prevent: Raise the limit. For a container, set its `nofile` ulimit instead.
+      - repair: Raise the limit. For a container, set its `nofile` ulimit instead.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
         write: |
           [Service]
@@ -384,6 +384,14 @@ reasons:
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'
+      - prevent: Raise the limit. For a container, set its `nofile` ulimit instead.
+        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Service]
+          LimitNOFILE=262144
+        run-on: '{.at|the affected host}'
+        if: {only-for: [linux]}
+        for: resolved
 
   - id: file-watch-limit
     summary: inotify limit reached

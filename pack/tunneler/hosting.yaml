@@ -276,9 +276,11 @@ signatures:
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the tunneler's host
         for: connect-fails
-      - repair: If that fails, start the backend server, or restore connectivity to it.
+      - case: the connection fails
+        repair: Start the backend server, or restore connectivity to it.
         for: [connect-fails, server-down]
-      - repair: If the backend is healthy, correct the health check in the service's host config.
+      - case: the backend is healthy
+        repair: Correct the health check in the service's host config.
         command: ziti edge list service configs {.service,service-name} -j
     see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 

@@ -50,14 +50,19 @@ diagnoses:
         command: sudo iptables -t mangle -S NF-INTERCEPT
         expect: a rule for only one of the services.
         run-on: '{node}'
-      - prevent: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
+      - case: you can upgrade now
+        repair: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
         warning: restarting drops all connections through this process.
-      - repair: If you cannot upgrade yet, give each service a unique hostname.
+      - case: otherwise
+        repair: Give each service a unique hostname until you can.
         warning: clients that use the old hostname lose access to the renamed service.
       - confirm: Confirm that both services are intercepted.
         command: sudo iptables -t mangle -S NF-INTERCEPT
         expect: a rule for each service.
         run-on: '{node}'
+      - prevent: Upgrade to at least OpenZiti 1.6.18, 2.0.1 or 2.1.0, whichever is in or follows your release series.
+        warning: restarting drops all connections through this process.
+        for: resolved
     confirm:
       - command: ziti version
         expect: a version without the fix

@@ -21,6 +21,10 @@ diagnoses:
       - repair: Enable zrok with that token (`zrok enable <token>` in 1.x).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
+      - confirm: Confirm that the environment is enabled.
+        command: zrok2 status
+        expect: an `Environment` table.
+        run-on: the zrok host
     confirm:
       - {command: ls ~/.zrok2 ~/.zrok, expect: no `environment.json`}
     alternatives:

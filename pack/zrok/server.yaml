@@ -341,7 +341,7 @@ signatures:
         risky: true
       - repair: Close unused accesses to the share or, for a bandwidth limit, wait for its period to end.
         for: limited-share
-      - prevent: >-
+      - repair: >-
           If the limit is too low, raise it in the account's limit class, or in `limits` and restart the controller.
         run-on: the zrok controller's host
         for: any
