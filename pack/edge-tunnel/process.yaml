@@ -32,7 +32,7 @@ signatures:
         for: not-directory
       - repair: Make the tunneler's user the owner.
         command: sudo chown -R {owner|the user that runs the tunneler} {folder|the socket directory}
-        run-on: the affected host
+        run-on: the client
         for: not not-directory
       - repair: Restart the tunneler as a service, not manually as root.
         command: '@restart ziti-edge-tunnel'
@@ -42,7 +42,7 @@ signatures:
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
-        run-on: the affected host
+        run-on: the client
 
   - id: tunneler-no-control-socket
     title: Tunneler cannot open its IPC socket
@@ -183,7 +183,7 @@ signatures:
         repair: >-
           Set the variable or `--proxy` to `http://<host>:<port>`. The proxy must allow CONNECT to the controller and
           router ports.
-        run-on: the affected host
+        run-on: the client
       - case: you need no proxy
         repair: Unset the variables. An empty value still counts as a proxy.
         command: sudo systemctl edit ziti-edge-tunnel
@@ -197,7 +197,7 @@ signatures:
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
-        run-on: the affected host
+        run-on: the client
 
   - id: tunneler-settings-restored-after-update
     title: Windows upgrade moved the tunneler's identity files
