@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"net"
 	"reflect"
 	"slices"
 	"strings"
@@ -71,7 +70,10 @@ func (e *Edit) addAddresses(data any) {
 	config, _ := data.(state)
 	for _, address := range stringsIn(config["address"], config["hostname"], config["addresses"]) {
 		if port := config["port"]; port != nil {
-			address = net.JoinHostPort(address, fmt.Sprint(port))
+			if strings.Contains(address, ":") { // IPv6
+				address = "[" + address + "]"
+			}
+			address += ":" + fmt.Sprint(port)
 		}
 		e.mentions = append(e.mentions, address)
 	}

@@ -1,7 +1,6 @@
 package dial
 
 import (
-	"net"
 	"strings"
 	"time"
 )
@@ -13,7 +12,7 @@ func (n *Network) Involved(services, nodes []string, from, to time.Time) map[str
 	add := func(words ...string) {
 		for _, word := range words {
 			all[word] = true
-			if host, _, err := net.SplitHostPort(word); err == nil {
+			if host, ok := cutPort(word); ok {
 				all[host] = true
 			}
 		}
@@ -43,3 +42,13 @@ func (n *Network) Involved(services, nodes []string, from, to time.Time) map[str
 }
 
 func isListPunctuation(r rune) bool { return strings.ContainsRune(`", `, r) }
+
+// cutPort returns the host of "host:port" or "[host]:port", and whether address has one of those forms.
+func cutPort(address string) (host string, ok bool) {
+	if bracketed, isIPv6 := strings.CutPrefix(address, "["); isIPv6 {
+		host, _, ok = strings.Cut(bracketed, "]:")
+		return host, ok
+	}
+	host, _, _ = strings.Cut(address, ":")
+	return host, strings.Count(address, ":") == 1
+}
