@@ -21,7 +21,7 @@ func precedence(a, b *finding.Failure) int {
 			generic.Btoi(c.Unconfirmed && c.Symptom),
 			generic.Btoi(!f.Own), // a node's error about itself
 			-c.Severity.Rank() * generic.Btoi(f.Layer.Depth() <= rules.RaftLayer.Depth() || c.Unconfirmed),
-			generic.Btoi(!isRejection(f) && !givesReasonForRejection(f)),
+			generic.Btoi(!leadsAsRejection(f) && !givesReasonForRejection(f)),
 			-breadth(f),
 			generic.Btoi(!namesTargetAndError(f)),
 		}
@@ -67,6 +67,12 @@ func layerRank(f *finding.Failure) int {
 		return 2 * rules.DialLayer.Depth()
 	}
 	return 2 * f.Layer.Depth()
+}
+
+// leadsAsRejection reports whether f is a rejection that comes before the other failures of its layer. Any router may
+// dial a link listener, so if its line names no peer, only a relation between their lines shows whose dials it rejects.
+func leadsAsRejection(f *finding.Failure) bool {
+	return isRejection(f) && (f.Layer != rules.LinkLayer || len(f.Targets) > 0)
 }
 
 // givesReasonForRejection reports whether f is a controller's reason for rejecting the API requests that a client
