@@ -26,7 +26,7 @@ func (s Step) WithoutCase() Step {
 	if s.Case == "" {
 		return s
 	}
-	s.Do = upperFirst(strings.TrimPrefix(s.Do, s.opening()+", "))
+	s.Do = UpperFirst(strings.TrimPrefix(s.Do, s.opening()+", "))
 	s.Case, s.Conditional = "", false
 	return s
 }
@@ -37,7 +37,7 @@ func (s Step) IsPreference() bool { return strings.HasPrefix(s.Case, "to ") }
 // opening returns the words with which a sentence states the case of s.
 func (s Step) opening() string {
 	if s.Case == Otherwise || s.IsPreference() {
-		return upperFirst(s.Case)
+		return UpperFirst(s.Case)
 	}
 	return "If " + s.Case
 }

@@ -9,6 +9,17 @@ import (
 // maxMixedSteps is the length of the longest procedure that is shown for several versions or installations at once.
 const maxMixedSteps = 5
 
+// MaxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
+const MaxInlineSteps = 3
+
+// RecipeLength counts the steps of a recipe as a reader sees them.
+func RecipeLength(recipe []Step) int {
+	if recipe[0].RecipeCase != "" {
+		return len(recipe)
+	}
+	return len(Numbered(recipe))
+}
+
 // MissingFlags returns the flags of "zlog rules show" that the reader must supply to select one branch of a procedure,
 // each with a placeholder. It returns none if the steps can be followed as they are.
 func MissingFlags(steps []Step) []string {
@@ -59,7 +70,7 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 			out, steps = append(out, steps[0]), steps[1:]
 			continue
 		}
-		for n < len(steps) && steps[n].continuesRecipeOf(steps[0]) {
+		for n < len(steps) && steps[n].SharesRecipeWith(steps[0]) {
 			n++
 		}
 		before, reference := SummarizeRecipe(out, steps[0])
@@ -78,7 +89,8 @@ func ReplaceRecipes(steps []Step, replace func(reference *Step, recipe []Step) b
 	return out
 }
 
-func (s Step) continuesRecipeOf(first Step) bool {
+// SharesRecipeWith reports whether s is in the same recipe and alternative as first, which must have a recipe.
+func (s Step) SharesRecipeWith(first Step) bool {
 	return s.Recipe != nil && *s.Recipe == *first.Recipe && s.RecipeCase == first.RecipeCase
 }
 

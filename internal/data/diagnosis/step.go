@@ -146,7 +146,7 @@ func (s Step) Instruction() string {
 	}
 	out := strings.TrimSpace(s.Do)
 	if on := s.Location(); on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
-		out = upperFirst(on) + ", " + LowerFirstWord(out)
+		out = UpperFirst(on) + ", " + LowerFirstWord(out)
 	}
 	if versions := s.Releases(); versions != "" {
 		out = strings.TrimSuffix(out, ".") + " (" + versions + ")."
@@ -154,7 +154,8 @@ func (s Step) Instruction() string {
 	return out
 }
 
-func upperFirst(s string) string {
+// UpperFirst capitalizes the first letter of s.
+func UpperFirst(s string) string {
 	_, n := utf8.DecodeRuneInString(s)
 	return strings.ToUpper(s[:n]) + s[n:]
 }

@@ -8,9 +8,6 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-// maxInlineSteps is the length of the longest recipe that is shown step by step in a summary.
-const maxInlineSteps = 3
-
 // NextSteps returns the steps of the default answer. It omits none, but only refers to a last resort.
 func (a *Answer) NextSteps() (steps []diagnosis.Step) {
 	for _, st := range a.Steps {
@@ -74,11 +71,8 @@ func losesData(steps []diagnosis.Step) bool {
 func collapseProcedures(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Step {
 	return diagnosis.ReplaceRecipes(steps, func(reference *diagnosis.Step, recipe []diagnosis.Step) bool {
 		reference.Command += diagnosis.RecipeFlags(hostsOf(recipe, nodes))
-		reference.Collapsed = len(recipe)
-		if reference.Case == "" {
-			reference.Collapsed = len(diagnosis.Numbered(recipe))
-		}
-		return reference.Collapsed > maxInlineSteps
+		reference.Collapsed = diagnosis.RecipeLength(recipe)
+		return reference.Collapsed > diagnosis.MaxInlineSteps
 	})
 }
 

@@ -33,6 +33,18 @@ func (d *draft) takeBugFix() {
 	}
 }
 
+// repairsConclusiveBug reports whether the lines prove a bug, and the plan has its repair.
+func (d *draft) repairsConclusiveBug() bool {
+	return d.Finding.IsConclusiveBug() && slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToRepair))
+}
+
+// upgradeForConclusiveBug adds the upgrade for a bug that the lines prove, whichever rule owns the plan.
+func (d *draft) upgradeForConclusiveBug() {
+	if c := d.Finding; c.Kind == finding.Signature && c.IsConclusiveBug() {
+		d.Remediation = withUpgrade(d.Remediation, c.Signature.Bug, c.Scope.Node(c.LastLine().Node).Version)
+	}
+}
+
 // startRecipe has the step that starts a process that a known bug has crashed.
 const startRecipe = "recipe-start-after-bug"
 

@@ -71,7 +71,8 @@ func (d *draft) simplifyCommands() {
 // withheld.
 func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
-	for i, original := range all {
+	for i := 0; i < len(all); i++ {
+		original, rest := all[i], dependentSteps(all[i:])
 		home, version := a.targetInstallation(commandsOnHost(original, all), original.RunOn, about)
 		if a.isLeftCrashed(original, all[:i]) {
 			original = home.ForCrashed(original)
@@ -80,8 +81,10 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		if !needed && original.Setup && home.ID() == "package" && a.hasAgentOfUnknownInstallation(all, about) {
 			st, needed = original, true
 		}
-		if needed && a.set.IsUnavailable(original, st) && isProcedure(all[i:]) {
-			return withhold(out, st, home)
+		if needed && a.set.IsUnavailable(original, st) && isProcedure(rest) {
+			out = withhold(out, st, len(rest)-1, home)
+			i += len(rest) - 1
+			continue
 		}
 		if home.ID() == "" {
 			st = a.assumePackage(st, version)

@@ -18,6 +18,8 @@ func (d *draft) takeStepsOfOwner() {
 	case a.Settled != nil: // the ziti CLI's output confirms one of the open causes
 		d.replace(d.expand(a.Settled))
 		return
+	case d.repairsConclusiveBug(): // removing its trigger would leave the damage
+		d.repeatOnOtherNodes()
 	case len(trigger) > 0 && (a.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
 		d.replace(trigger)
 	case a.Fault != nil: // the lead's steps are about one connection
@@ -28,6 +30,7 @@ func (d *draft) takeStepsOfOwner() {
 		d.repeatOnOtherNodes()
 		d.takeBugFix()
 	}
+	d.upgradeForConclusiveBug()
 	// A change before the incident may be a coincidence, but a process that was stopped must be started in any case.
 	d.prepend(generic.Filter(d.expand(a.Change), restoresService)...)
 }

@@ -49,6 +49,7 @@ var edits = []struct {
 	{(*draft).deferDestructiveSteps, readable},
 	{(*draft).useUnitStates, complete},
 	{(*draft).settleChoices, readable},
+	{(*draft).warnInShortRecipes, readable},
 }
 
 // A Planner holds what the plans of one result have in common.
@@ -112,6 +113,7 @@ func Message(
 	d.simplifyCommands()
 	d.nameHosts()
 	d.settleChoices()
+	d.warnInShortRecipes()
 	return d.Diagnosis
 }
 

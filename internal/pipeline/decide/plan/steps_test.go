@@ -50,6 +50,8 @@ func TestAdaptSteps(t *testing.T) {
 		{"a duplicate", commands(docker, restartOn(""), step{Command: "docker restart"}), "[docker restart]"},
 		{"an alternative loses only its command", commands(docker, wipe, step{Do: "Next."}), "[Wipe. Next.]"},
 		{"a procedure ends there", commands(docker, wipe, step{Impact: diagnosis.ImpactStop}), "[Wipe. (withheld)]"},
+		{"in a choice, only its alternative ends", commands(docker, wipe.WithCase("a"), step{Case: "a", Do: "Stop.", Impact: diagnosis.ImpactStop},
+			step{Case: "b", Do: "Other."}, step{Do: "Next."}), "[If a, wipe. (withheld) Other. Next.]"},
 		{"a recipe is withheld whole", commands(docker, step{Do: "Look.", Recipe: other}, stop, reset), "[Look. Reset. (withheld)]"},
 		{"with its introduction", commands(docker, step{Do: "Start over:", Introduces: true}, stop, reset), "[Start over. (withheld)]"},
 		{"the commands of one recipe on one host", commandsOnHost(step{RunOn: runOn("h"), Recipe: recipe}, []step{{Command: "a", RunOn: runOn("h, as root"), Recipe: recipe},

@@ -14,15 +14,42 @@ func isProcedure(steps []diagnosis.Step) bool {
 	return steps[0].Recipe != nil || slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Impact != "" })
 }
 
+// restOfAlternative returns how many of some steps belong to the alternative of the first, or 0 if it is in none. A
+// choice inside a recipe does not count, because a recipe is withheld whole.
+func restOfAlternative(steps []diagnosis.Step) (n int) {
+	first := steps[0]
+	if first.Case == "" || first.Recipe != nil && first.RecipeCase == "" {
+		return 0
+	}
+	for n < len(steps) && steps[n].Case == first.Case {
+		n++
+	}
+	return n
+}
+
+// dependentSteps returns the first of some steps and those that may depend on it. Other alternatives do not, and the
+// steps after a choice are needed for them too.
+func dependentSteps(steps []diagnosis.Step) []diagnosis.Step {
+	if n := restOfAlternative(steps); n > 0 {
+		return steps[:n]
+	}
+	return steps
+}
+
 // withhold ends a list of steps at one that has no command for an installation. The earlier steps of its recipe go too,
-// because they may have stopped something that only the later ones start again.
-func withhold(before []diagnosis.Step, missing diagnosis.Step, home rules.DetectedInstallation) []diagnosis.Step {
-	notice := missing
+// because they may have stopped something that only the later ones start again. omitted counts the later ones.
+func withhold(
+	before []diagnosis.Step, missing diagnosis.Step, omitted int, home rules.DetectedInstallation,
+) []diagnosis.Step {
+	notice, consequence := missing, ""
+	if omitted > 0 {
+		consequence = ", so it omits the steps that depend on it"
+	}
 	notice.Do = textutil.AppendSentence(missing.Do,
 		"zlog has no command for this step in this installation ("+home.ID()+
-			"), so it omits the remaining steps. See OpenZiti's documentation: "+rules.DocumentationURL)
-	if recipe := missing.Recipe; recipe != nil {
-		for len(before) > 0 && before[len(before)-1].Recipe != nil && *before[len(before)-1].Recipe == *recipe {
+			")"+consequence+". See OpenZiti's documentation: "+rules.DocumentationURL)
+	if missing.Recipe != nil {
+		for len(before) > 0 && before[len(before)-1].SharesRecipeWith(missing) {
 			before = before[:len(before)-1]
 		}
 		before, notice = diagnosis.SummarizeRecipe(before, missing)
