@@ -199,7 +199,11 @@ func (b *answerBuilder) roomBeforeStep(steps []summary.Section) int {
 	frame += b.m.stripHeight(b.page.strip)
 	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
 	for _, s := range steps {
-		s.Items = s.Items[:1]
+		shown := 1
+		if len(s.Items) > 1 && s.Items[1].Letter() != "" { // the first item is only the heading of a choice
+			shown++
+		}
+		s.Items = s.Items[:shown]
 		trial.addSections("", s)
 	}
 	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)
