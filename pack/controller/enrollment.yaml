@@ -470,9 +470,7 @@ signatures:
       - repair: Confirm that you can access the router's host, then re-enroll the router.
         recipe: recipe-enrol-router
         with: {router: '{routerId}'}
-        warning: >-
-          this invalidates the router's current certificate. The controller rejects its next connection until it
-          enrolls with the new token.
+        warning: this invalidates the router's certificate immediately.
         risky: true
         for: any
 

@@ -124,7 +124,7 @@ signatures:
         repair: Re-enroll the router, which keeps its ID, policies and terminators.
         recipe: recipe-enrol-router
         with: {router: '{routerId}'}
-        warning: this invalidates all of the router's earlier certificates.
+        warning: this invalidates the router's certificate immediately.
         risky: true
       - confirm: Confirm that the router has connected.
         command: ziti fabric list routers 'id="{routerId}"'

@@ -149,9 +149,9 @@ signatures:
     harmless-note: This is expected when an administrator edits the config.
     meaning: The line has the new config, which decides the addresses and ports that the tunneler connects to.
     steps:
-      - check: Find the name of the service's host config.
-        command: ziti edge list service configs {.service}
-        expect: one of type host.v1 or host.v2.
+      - check: Find the service's host config.
+        command: ziti edge list service configs {.service} -j
+        expect: one of type host.v1 or host.v2, with its `name` and the edited `data`.
       - repair: Export that config.
         command: ziti edge show config {.config|the config name} > host.json
       - repair: >-

@@ -83,7 +83,7 @@ diagnoses:
         repair: Re-enroll it, which also refreshes its CA bundle.
         recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
-        warning: this invalidates the router's current certificate.
+        warning: this invalidates the router's certificate immediately.
         risky: true
         for: not router-missing
       - case: the router was deleted by mistake
@@ -129,8 +129,8 @@ diagnoses:
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}
         warning: >-
-          do not restart the router until you have a new JWT; it could not reconnect. The JWT invalidates its current
-          certificate.
+          this invalidates the router's certificate immediately. Do not restart the router until you have the token;
+          it could not reconnect.
         risky: true
         for: [not clock-wrong, any]
       - confirm: Confirm that the router is online.

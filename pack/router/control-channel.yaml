@@ -69,7 +69,7 @@ signatures:
         repair: Re-enroll the router.
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}
-        warning: re-enrolling invalidates the router's current certificate.
+        warning: this invalidates the router's certificate immediately.
         risky: true
       - case: the router is disabled
         repair: Enable it, unless it was disabled on purpose.

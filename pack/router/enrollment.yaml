@@ -201,7 +201,7 @@ signatures:
       - repair: Re-enroll the router.
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}
-        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        warning: this invalidates the router's certificate immediately. Do not re-enroll a working router.
         for: [token-used, not http-status-500 or wrong-bit-size]
         risky: true
 
@@ -263,7 +263,7 @@ signatures:
       - repair: Re-enroll the router, because the token is spent.
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}
-        warning: re-enrolling invalidates all of this router's certificates.
+        warning: this invalidates the router's certificate immediately.
         for: any
         risky: true
     see-also: This error is wrapped in `enrollment failure`.

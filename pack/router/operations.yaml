@@ -113,7 +113,8 @@ signatures:
       - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
         check: run `grep -n -A4 '^proxy' <configuration>`.
     steps:
-      - repair: Correct the `proxy` section of the router's configuration.
+      - repair: Find the `proxy` section of the router's configuration, and correct it.
+        command: sudo grep -n -A4 '^proxy' {.configuration|the configuration file}
         write: |
           proxy:
             type: http

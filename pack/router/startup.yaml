@@ -637,7 +637,7 @@ signatures:
         repair: Re-enroll the router to get a certificate that lists it.
         recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}
-        warning: this invalidates the router's current certificate.
+        warning: this invalidates the router's certificate immediately.
         risky: true
         for: any
       - confirm: Confirm that the router is online.

@@ -88,12 +88,15 @@ recipes:
         warning: anything that exists only on the other controllers will be lost.
         if: {known: joined}
       - case: to keep {keep|the first controller}'s data
-        do: Continue with the next step. Stop any other members of the discarded cluster first, and reset each.
+        do: >-
+          Continue with the next step. Stop any other members of {node|the second controller}'s cluster first, and
+          reset each.
         if: {unknown: joined}
       - case: to keep {node|the second controller}'s data
         do: >-
           Stop here and use this procedure instead. It resets {keep|the first controller} and adds it to
-          {node|the second controller}'s cluster. Stop any other members of the discarded cluster first, and reset each.
+          {node|the second controller}'s cluster. Stop any other members of {keep|the first controller}'s cluster first,
+          and reset each.
         command: zlog rules show recipe-fresh-data
         warning: anything that exists only in that cluster will be lost.
         if: {unknown: joined}
