@@ -32,7 +32,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 		t.Fatal(err)
 	}
 	crowded := map[string]bool{
-		"all-moved-v2.0.3": true, "standalone-is-added-v1.5.4": true,
+		"all-moved-v2.0.3": true, "certificate-expired": true, "standalone-is-added-v1.5.4": true,
 		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true,
 	}
 	seen := 0
@@ -45,7 +45,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 		s := newTUIDriver(t, l, last, tui.Options{})
 		s.resize(80, 24)
 		got := s.text()
-		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^[ ▌]1  \w`} {
+		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^[ ▌]1\. \w`} {
 			if !regexp.MustCompile(want).MatchString(got) {
 				t.Errorf("%s: %s is not on the first screen:\n%s", dir, want, got)
 			}
@@ -64,7 +64,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 			!regexp.MustCompile(`(?m)^ \S+ +(\(\S+ +)?[│━≈█╳┅]{15}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)
 		}
-		if strings.Contains(got, "▌1  ") { // Enter would copy the step
+		if strings.Contains(got, "▌1. ") { // Enter would copy the step
 			s.press("2")
 		} else {
 			s.press("enter")

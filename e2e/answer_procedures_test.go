@@ -14,6 +14,7 @@ recipes:
     steps:
       - {do: Stop the controller., command: '@stop ziti-controller', run-on: "the controller's host"}
       - {do: Move the widget., command: sudo mv /var/lib/widget /var/lib/widget.old, run-on: "the controller's host"}
+      - {do: Fit a new widget.}
       - {do: Start the controller., command: '@start ziti-controller', run-on: "the controller's host"}
 signatures:
   - id: widget-broken
@@ -50,7 +51,7 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 		args          []string
 		want, refused []string
 	}{
-		"default":    {log(""), nil, []string{"recipe-swap-widget --ziti-version 1.6.8`", "3 steps, which --verbose shows"}, []string{"sudo mv"}},
+		"default":    {log(""), nil, []string{"recipe-swap-widget --ziti-version 1.6.8`", "4 steps, which --verbose shows"}, []string{"sudo mv"}},
 		"member":     {log(""), nil, []string{"recipe-swap-widget --node ctrl1 --ziti-version 1.6.8"}, nil},
 		"emphasis":   {log(""), []string{"--color", "always"}, []string{"\x1b[1;31mWarning: its data is lost"}, nil},
 		"complete":   {log(""), []string{"-v"}, []string{"sudo mv", "systemctl start", "Celebrate"}, []string{"no complete procedure"}},
@@ -68,5 +69,18 @@ func TestAnswer_ProcedureFitsTheInstallation(t *testing.T) {
 				t.Errorf("%s: %q is in\n%s", name, refused, out)
 			}
 		}
+	}
+}
+
+func TestAnswer_ShortRecipeKeepsTheWarningOfItsStep(t *testing.T) {
+	t.Parallel()
+	rules := filepath.Join(t.TempDir(), "rules.yaml")
+	putFile(t, rules, strings.NewReplacer(
+		"      - {do: Fit a new widget.}\n", "",
+		"- recipe: recipe-swap-widget", "- {do: Swap it., recipe: recipe-swap-widget, warning: the widget is hot.}",
+	).Replace(procedureRules))
+	for _, view := range []string{"--verbose=false", "--verbose"} {
+		_, out, _ := runZlog(t, goLine("08:00:00", "error", "widget is broken"), "diagnose", "--rules", rules, view)
+		checkText(t, out, "Warning: the widget is hot.*systemctl stop.*sudo mv", "is hot.*is hot")
 	}
 }

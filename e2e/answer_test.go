@@ -33,6 +33,9 @@ func TestAnswer_EveryFixture(t *testing.T) {
 			table, _, _ = strings.Cut(table, "\n\n")
 			beyond := max(0, terminalLines(stepsSection.FindString(answer))-linesForSteps)
 			got := terminalLines(answer) - terminalLines(table) - beyond
+			if strings.Contains(answer, "\n\nCommands assume ") { // nor do these two lines
+				got -= 2
+			}
 			if limit := maxLinesPerFinding * max(1, len(findings)); got > limit {
 				t.Errorf("%d lines, want at most %d", got, limit)
 			}
@@ -70,9 +73,10 @@ func unwrap(text string) string { return strings.Join(strings.Fields(text), " ")
 var (
 	evidenceSection = regexp.MustCompile(`(?m)^(Evidence|Unrecognized errors).*\n(.+\n)*`)
 	stepsSection    = regexp.MustCompile(`(?m)^Next steps.*\n((?:.+\n)*)`)
-	commandLine     = regexp.MustCompile(`(?m)^ {7}\S.*$`)
-	listNumber      = regexp.MustCompile(`(?m)^ +\d+\. `)
-	blockBoundary   = regexp.MustCompile(`(?m)\n\n|^ +\d+\. |^ +Warning: `)
+	commandLine     = regexp.MustCompile(`(?m)^( {7}| {9,})\S.*$`)
+	stepStart       = regexp.MustCompile(`(?m)^(?: {2,3}\d+\.| {5}[a-z]\.| {8}Then,?) `)
+	choiceHeading   = regexp.MustCompile(`(?m)^ +\d+\. (Do the first that applies|Choose one):\n`)
+	blockBoundary   = regexp.MustCompile(`(?m)\n\n|^ +\d+\. |^ +(Warning|Expect): `)
 	sentenceEnd     = regexp.MustCompile(`[.:](?: |$)`)
 )
 
@@ -112,35 +116,41 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 		}
 		return 0
 	}
-	var recipes []string // those that are long enough to be collapsed, in order
-	lengths := map[string]int{}
-	for _, step := range procedure {
-		if step.Recipe != nil {
-			if lengths[step.Recipe.ID]++; lengths[step.Recipe.ID] == 3 {
-				recipes = append(recipes, step.Recipe.ID)
-			}
+	var recipes [][]diagnosis.Step // those that are long enough to be collapsed, in order
+	diagnosis.ReplaceRecipes(procedure, func(_ *diagnosis.Step, recipe []diagnosis.Step) bool {
+		if diagnosis.RecipeLength(recipe) > diagnosis.MaxInlineSteps {
+			recipes = append(recipes, recipe)
+		}
+		return false
+	})
+	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
+	plan := choiceHeading.ReplaceAllString(section[1], "")
+	for _, step := range procedure { // a "Then" inside an instruction starts no step, wherever it wraps
+		if _, then, ok := strings.Cut(step.Do, ". Then "); ok {
+			words := strings.Join(strings.Fields(regexp.QuoteMeta(strings.TrimSuffix(then, "."))), `\s+`)
+			plan = regexp.MustCompile(`\n +(Then `+words+`)`).ReplaceAllString(plan, " $1")
 		}
 	}
-	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
-	for i, item := range listNumber.Split(section[1], -1)[1:] {
+	for i, item := range stepStart.Split(plan, -1)[1:] {
 		instruction, warning, _ := strings.Cut(item, " Warning: ")
 		instruction, warning = normalize(instruction), normalize(warning)
 		if strings.HasSuffix(instruction, "procedure that --verbose shows") { // a last resort has no command
 			continue
 		}
 		var sources, warnings []string
-		recipe := ""
-		if strings.Contains(instruction, "which --verbose shows") && len(recipes) > 0 {
-			recipe, recipes = recipes[0], recipes[1:]
+		if len(recipes) > 0 &&
+			strings.Contains(instruction, fmt.Sprintf("(%d steps, which --verbose shows)", diagnosis.RecipeLength(recipes[0]))) {
+			sources = append(sources, recipes[0][0].Do)
+			if slices.ContainsFunc(recipes[0], func(step diagnosis.Step) bool { return step.Danger != "" }) {
+				warnings = append(warnings, "") // any warning; the recipe has the details
+			}
+			recipes = recipes[1:]
 		}
 		for _, step := range procedure {
-			referenced := step.Recipe != nil && step.Recipe.ID == recipe &&
-				strings.Contains(instruction, fmt.Sprintf("(%d steps, which --verbose shows)", lengths[step.Recipe.ID]))
-			if referenced || strings.HasPrefix(instruction, normalize(step.Instruction())) {
+			if strings.HasPrefix(instruction, normalize(step.Instruction())) ||
+				strings.HasPrefix(instruction, normalize(step.WithoutCase().Instruction())) {
 				sources = append(sources, step.Do)
-				if step.Danger != "" && referenced {
-					warnings = append(warnings, "") // any warning; the recipe has the details
-				} else if step.Danger != "" {
+				if step.Danger != "" {
 					warnings = append(warnings, normalize(step.Danger))
 				}
 			}

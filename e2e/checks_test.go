@@ -63,8 +63,11 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 			before := diagnoseJSON(t, "", logs...).Diagnoses[0]
 			prompt, _, _ := strings.Cut(readText(t, output), "\n")
 			_, command, _ := strings.Cut(prompt, "$ ")
-			i := stepWith(before.Remediation, "zlog can read the output")
-			if i < 0 || strings.Replace(before.Remediation[i].Command, "<identity>", c.typed, 1) != command {
+			asTyped := strings.NewReplacer("<identity>", c.typed, " 'limit none'", "", "\n", "; ")
+			asks := func(st diagnosis.Step) bool {
+				return st.Purpose != diagnosis.ToConfirm && strings.Contains(asTyped.Replace(st.Command)+";", command+";")
+			}
+			if !slices.ContainsFunc(before.Remediation, asks) {
 				t.Fatalf("the answer does not ask for the output of %q: %+v", command, before.Remediation)
 			}
 
@@ -73,9 +76,7 @@ func TestChecks_OutputDecidesTheCause(t *testing.T) {
 			if len(findings) != 1 || d.ID != before.ID || !strings.Contains(d.Headline, c.headline) {
 				t.Errorf("%d findings, of which the first is %s: %s", len(findings), d.ID, d.Headline)
 			}
-			answered := slices.ContainsFunc(d.Remediation, func(st diagnosis.Step) bool {
-				return st.Command == command && st.Purpose != diagnosis.ToConfirm
-			})
+			answered := slices.ContainsFunc(d.Remediation, asks)
 			if answered || stepWith(d.Remediation, c.fix) < 0 || d.Fault == "" && stepWith(d.Remediation, "create") >= 0 {
 				t.Errorf("want %q, and no step that the output has answered: %+v", c.fix, d.Remediation)
 			}

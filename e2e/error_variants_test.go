@@ -13,7 +13,7 @@ func TestAnswer_FitsTheErrorThatSelectedIt(t *testing.T) {
 			"; er3: 07:00 router-starts er3, 09:15 router-runs"
 	}
 	for _, c := range []struct{ logs, want, never string }{
-		{linksFail("tls:_invalid_signature_by_the_server_certificate"), "On er3, compare the public keys", "SANs"},
+		{linksFail("tls:_invalid_signature_by_the_server_certificate"), "On er3, compare the public keys", "subjectAltName"},
 		{linksFail("dial_tcp:_lookup_er3.test:_server_misbehaving"), "On er1 and er2, check which DNS server", "DNS record"},
 		{linksFail("dial_tcp:_lookup_er3.test:_no_such_host"), "DNS record", "which DNS server"},
 		{"db1: 07:00 tunneler-starts db1 er1, 09:00..09:10/20s source-rejected wiki", "`sourceIp`", "dialed address"},

@@ -318,9 +318,8 @@ func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
 	if err := os.WriteFile(file, []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, out, _ := runZlog(t, "", file); !strings.Contains(unwrap(out), "reset this controller and add it back") {
-		t.Error(out)
-	}
+	_, out, _ := runZlog(t, "", file)
+	checkText(t, out, "This controller acted.*reset the controller whose", `(reset|[Oo]n|--node) controller\b`)
 }
 
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {

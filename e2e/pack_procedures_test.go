@@ -75,7 +75,7 @@ func TestPackProcedures_TemporaryChangeIsUndone(t *testing.T) {
 	t.Parallel()
 	all := packProcedures(t)
 	for change, undo := range map[string]string{
-		`(?i)\btemporarily\b|(Create|Assign) \w+ temporary`: `^(Restore|Remove|Delete) `,
+		`(?i)\btemporarily\b|(Create|Assign) \w+ temporary`: `(?i)^(otherwise, )?(restore|remove|delete) `,
 		`\$ ziti edge create auth-policy .*expired-allowed`: `\$ ziti edge delete auth-policy`,
 		`\$ ziti edge create identity restore-test`:         `\$ ziti edge delete identity restore-test`,
 		`\$ .*add-debug-admin`:                              `\$ ziti edge delete identity debug-admin`,
@@ -435,7 +435,7 @@ func TestPack_AdviceFitsTheMessage(t *testing.T) {
 		{"unable to rename current db file [a] to [a.previous] (busy)", "back up the data directory", "cluster remove"},
 		{"cannot sync raft to database as cluster has not settled within timeout", "minClusterSize", "unreadable"},
 		{"dumping 734003200 bytes of undelivered data", "ziti-tunnel-sdk-c#1378", "routine"},
-		{"tunnel failed: context deadline exceeded", "If it is 0", "Dial: N"},
+		{"tunnel failed: context deadline exceeded", "if it is 0", "Dial: N"},
 		{"failed to open network interface: failed to open tun device:Operation not permitted", "cap_add", "modprobe"},
 		{"could not enable file watching on identity: too many open files", "max_user_instances", "LimitNOFILE"},
 		{"failed to parse JWT: token contains an invalid number of segments", "enrol-file-not-usable", "router"},

@@ -94,7 +94,7 @@ func TestSubject_ComesFromTheLine(t *testing.T) {
 	}
 	reset := zrok("wsasend: An existing connection was forcibly closed by the remote host.")
 	for name, c := range map[string]struct{ log, want, not string }{
-		"an SDK with a known error": {login, `On ctrl\.corp\.example, check`, "CLI|enrollment"},
+		"an SDK with a known error": {login, `On ctrl\.corp\.example, list the listening`, "CLI|enrollment"},
 		"Windows and an API":        {reset, `curl\.exe -sSI https://zrok\.corp\.example`, "Install a client|sudo"},
 		"a source is no host":       {reset, `zrok succeeds\.`, "on pasted"},
 		"an unknown error": {

@@ -39,7 +39,7 @@ func TestPlan_FitsTheStatusOfEveryFixture(t *testing.T) {
 		switch {
 		case d.Past() && (changes || len(plan) == 0):
 			t.Errorf("%s is resolved, and has the plan %q", dir, plan)
-		case !d.Past() && (len(plan) < 2 || slices.Index(plan, diagnosis.ToConfirm) != len(plan)-1):
+		case !d.Past() && (len(plan) < 2 || !endsInOrder(plan)):
 			t.Errorf("%s is ongoing, and has the plan %q", dir, plan)
 		}
 	}
@@ -127,5 +127,38 @@ func TestPlan_EveryStepOfThePackHasPurpose(t *testing.T) {
 	}
 	for _, f := range pack.FaultTexts() {
 		check(f.ID, f.Steps.Get())
+	}
+}
+
+// endsInOrder reports whether only prevention follows the confirmation. A plan that changes nothing needs none.
+func endsInOrder(plan []diagnosis.Purpose) bool {
+	at := slices.Index(plan, diagnosis.ToConfirm)
+	if at < 0 {
+		return !slices.Contains(plan, diagnosis.ToRestore) && !slices.Contains(plan, diagnosis.ToRepair)
+	}
+	return !slices.ContainsFunc(plan[at+1:], func(p diagnosis.Purpose) bool { return p != diagnosis.ToPrevent })
+}
+
+func TestPlan_HasAtMostFiveStepsInEveryFixture(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	dirs := fixtureDirs(t)
+	goldens, _ := filepath.Glob(filepath.Join("testdata", "*", "*", "answer.golden"))
+	for _, golden := range goldens {
+		dirs = append(dirs, filepath.Dir(golden))
+	}
+	slices.Sort(dirs)
+	plans := 0
+	for _, dir := range slices.Compact(dirs) {
+		plan := stepsSection.FindString(analyzeOnce(t, dir).answer)
+		if strings.Contains(plan, "\n  1. ") {
+			plans++
+		}
+		if strings.Contains(plan, "  6. ") {
+			t.Errorf("%s has more than five steps:\n%s", dir, plan)
+		}
+	}
+	if plans < 30 {
+		t.Errorf("only %d plans were checked", plans)
 	}
 }
