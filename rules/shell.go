@@ -15,7 +15,7 @@ func unquoted(command string) iter.Seq[int] {
 				inner = open[len(open)-1]
 			}
 			switch {
-			case c == inner:
+			case c == inner && len(open) > 0:
 				open = open[:len(open)-1]
 			case inner == '\'':
 			case c == '\\':
