@@ -22,7 +22,7 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		p.ruleText(proc.Summary)
 		p.blank()
 		p.step("  ", summary.Item{
-			Text:    "The steps depend on your deployment." + explainType(missing),
+			Text:    "The steps depend on your deployment." + summary.ExplainType(missing...),
 			Command: "zlog rules show " + proc.ID + proc.Flags + " " + strings.Join(missing, " "),
 		}, map[string]bool{})
 		return p.flush(w, o)
@@ -64,14 +64,6 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 			assumed+"Add "+strings.Join(flags, " and ")+" to show only the steps for your deployment.", dim)
 	}
 	return p.flush(w, o)
-}
-
-// explainType returns a sentence that lists the values of <type>, if one of the flags has it.
-func explainType(flags []string) string {
-	if !strings.Contains(strings.Join(flags, " "), "<type>") {
-		return ""
-	}
-	return " The type is package, docker or kubernetes."
 }
 
 // Rule writes the definitions of the diagnosis and the signature with the given ID; either may be absent.

@@ -102,3 +102,5 @@ signatures:
     texts:
       - {text: 'INFO: config file exists in %s', level: info} # dist/dist-packages/linux/openziti-router/bootstrap.bash
     meaning: The startup script left the configuration unchanged. This is expected on every startup after the first.
+    samples:
+      match: ['INFO: config file exists in /ziti-router/config.yml']

@@ -55,6 +55,8 @@ recipes:
         if: {known: by-retry, unknown: no-host}
       - confirm: Confirm that the next attempt to {operation} succeeds.
         if: {known: by-retry, unknown: named-hosts}
+      - confirm: Confirm that the new version is running, and that repeating what failed no longer logs this error.
+        if: {known: by-version}
 
   - id: recipe-export-full-log # the plan of an excerpt that does not show whether its errors persisted
     title: Analyze the full log

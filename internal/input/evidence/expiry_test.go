@@ -24,7 +24,7 @@ func TestExpiry_IsANoteAndAMetric(t *testing.T) {
 	}{
 		{ofController, 29, "east-server.pem on 2026-06-02 12:00 UTC. Renew the controller's"},
 		{ofController, 31, ""},
-		{ofRouter, 6, "gate.server.cert on 2026-05-10 12:00 UTC. Restart the router"},
+		{ofRouter, 6, "gate.server.cert on 2026-05-10 12:00 UTC. Search the router's"},
 		{ofRouter, 8, ""},
 		{ofCA, 2, "on 2026-05-06 12:00 UTC. Renew the CA"},
 	} {

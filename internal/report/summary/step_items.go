@@ -25,6 +25,7 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 			} else if isChoice {
 				alternative++
 			}
+			item.Text += ExplainType(item.Command)
 			item.Number, item.Alternative, item.LosesData = n+1, alternative, losesData(rest)
 			items, rest = append(items, item), rest[1:]
 		}
@@ -49,6 +50,14 @@ func stepItem(s diagnosis.Step) Item {
 		Text: EnsurePeriod(s.Instruction()), Warning: EnsurePeriod(s.Danger), Command: s.Command, Paste: s.Paste(),
 		Write: s.Write, Check: labeled("Expect", s.Expect),
 	}
+}
+
+// ExplainType returns a space and a sentence that lists the values of <type>, if the words of a command ask for it.
+func ExplainType(words ...string) string {
+	if !strings.Contains(strings.Join(words, " "), "--installation <type>") {
+		return ""
+	}
+	return " The type is package, docker or kubernetes."
 }
 
 func choiceHeading(choice []diagnosis.Step) string {

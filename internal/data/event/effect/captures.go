@@ -83,7 +83,7 @@ var captures = map[Effect][]Capture{
 		oneOf("went", "ok failed"),
 		oneOf("event", "yes"),
 		Capture{Name: "why", Words: []Vocabulary{closed(stages + " unsure"), open(reasons)}}),
-	DialChange: append(anyValue("by did kind local name router version"),
+	DialChange: append(anyValue("by did entity kind local name router version"),
 		oneOf("anonymous", "yes"),
 		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
 		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),

@@ -149,7 +149,7 @@ func TestFindings_Clues(t *testing.T) {
 	check(t, []row{
 		{"a new message within a minute", note("4", finding.FirstTime), clueNotes[finding.FirstTime]},
 		{"an earlier one is not just before", note("3", finding.FirstTime), clueNotes[finding.LongBefore]},
-		{"a known cause is key, and leads the steps", show(caused.Clues[0].Key, instructions(caused.Remediation)), "true Revert. Fix."},
+		{"a known cause is key, but a user's steps stay", show(caused.Clues[0].Key, instructions(caused.Remediation)), "true Fix."},
 		{"the survey was full before the onset", isUnchecked(minute(4)), true},
 		{"only afterward", isUnchecked(minute(6)), false},
 		{"never", isUnchecked(time.Time{}), false},

@@ -75,8 +75,8 @@ func TestFindings_Headline(t *testing.T) {
 		{"a confirmed mistake in the configuration", headline(typo, quorum), "No quorum: typo"},
 		{"an unconfirmed one", headline("failed 0 | bad address", quorum), "No quorum"},
 		{"a rule with a layer has its cause", headline(typo, asRule("api")), "Fault (c1)"},
-		{"the mistake is corrected first", stepsOf(typo, quorum, incident()), "Edit. Repair."},
-		{"unless the rule has a step for it", stepsOf(typo+" of member", quorum, incident()), "Prepare. Repair. Edit."},
+		{"a user's steps do not yield to the mistake", stepsOf(typo, quorum, incident()), "Repair."},
+		{"they can have a step for it", stepsOf(typo+" of member", quorum, incident()), "Prepare. Repair."},
 		{"its line is key evidence", quoted(described("failed -1;"+typo, quorum, incident())), "1* 2*"},
 	})
 }
@@ -190,11 +190,11 @@ func TestFindings_Reasoning(t *testing.T) {
 		{"refuted without facts", argued(finding.Argument{Result: diagnosis.Refuted}), "[]"},
 		{"supported only by its edges", argued(finding.Argument{Result: diagnosis.Supported, Unchecked: facts[1:]}), "[c2 is down. 1 whether its own log agrees, because y. 0]"},
 		{"an unrelated change is only listed", changed("failed 5; edit 0", false), "1 Meaning. Fix. 1"},
-		{"a related one leads the steps", changed("failed 5; edit 0", true), "1 Meaning. A policy changed 5m before the first failure. Revert. Fix. 1 2*"},
+		{"a related one is in the summary", changed("failed 5; edit 0", true), "1 Meaning. A policy changed 5m before the first failure. Fix. 1 2*"},
 		{"until it is resolved", changed("failed 5; edit 5", true, resolved), "1 Meaning. A policy changed as the failures began. Fix. 1 2*"},
 		{"a shutdown is quoted once", quoted(described("failed 0", fault("gone", "c1"), func(c *finding.Linked) { c.Incident.Fault.Trigger = c.Lines[0] })), "1*"},
-		{"a schedule", stepsOf("failed 0", incident(), func(c *finding.Linked) { c.Incident.Schedule = &finding.Schedule{Every: 29 * time.Minute} }),
-			"Find the scheduled job that runs every 30m, last at 19:00. Fix."},
+		{"a schedule", described("failed 0", incident(), func(c *finding.Linked) { c.Incident.Schedule = &finding.Schedule{Every: 29 * time.Minute, Count: 3} }).Summary,
+			"Meaning. It happened 3 times on a schedule: every 30m, for about 1m. That points to a scheduled job."},
 	})
 }
 

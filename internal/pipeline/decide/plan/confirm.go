@@ -34,6 +34,7 @@ var proofs = []struct {
 	{"by-connection", func(d *draft) bool { return len(d.Identity().Connections) > 0 && !d.hidesSuccess() }},
 	{"by-line", func(d *draft) bool { return d.hasSuccessLine() && !d.hidesSuccess() }},
 	{"by-retry", func(d *draft) bool { return d.operation() != "" }},
+	{"by-version", func(d *draft) bool { return d.Defect != nil && len(d.Defect.FixedIn) > 0 }},
 }
 
 // confirmation returns the step that tests the fix, if there is one.

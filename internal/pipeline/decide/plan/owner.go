@@ -31,7 +31,7 @@ func (d *draft) takeStepsOfOwner() {
 		d.takeBugFix()
 	}
 	d.upgradeForConclusiveBug()
-	// A change before the incident may be a coincidence, but a process that was stopped must be started in any case.
+	// A change before the incident may be a coincidence, so it adds only the step that undoes it.
 	d.prepend(generic.Filter(d.expand(a.Change), restoresService)...)
 }
 
@@ -40,10 +40,14 @@ func (d *draft) keepsOwnSteps() bool {
 	if d.set.HasUserSteps(d.ID) {
 		return true
 	}
-	if rule := d.Advice.Rule; rule != nil {
-		return d.Advice.Error != nil && rules.PlacesInnerError(rule.Steps)
+	rule := d.Advice.Rule
+	if rule == nil {
+		return d.Advice.Meaning != nil && d.Advice.Meaning.RepairsConfirmedCause
 	}
-	return d.Advice.Meaning != nil && d.Advice.Meaning.RepairsConfirmedCause
+	if d.Advice.Error != nil {
+		return rules.PlacesInnerError(rule.Steps)
+	}
+	return d.set.ConfirmedCause(d.Finding.Rule.Causes.Get(), rule.Value, rule.At) != nil
 }
 
 // takeOwnSteps starts the plan with the steps of the finding's own rule.

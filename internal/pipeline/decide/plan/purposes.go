@@ -130,13 +130,13 @@ func (d *draft) orderForOngoing() {
 		return
 	}
 	var restores, others, confirmation, prevention []diagnosis.Step
-	for _, st := range d.Remediation {
+	for i, st := range d.Remediation {
 		switch {
 		case restoresService(st):
 			restores = append(restores, st)
 		case confirmsPlan(st): // a rule's own follows those of its recipes
 			confirmation = []diagnosis.Step{st}
-		case d.onlyPrevents(st):
+		case d.onlyPrevents(i):
 			prevention = append(prevention, st)
 		default:
 			others = append(others, st)
@@ -148,13 +148,14 @@ func (d *draft) orderForOngoing() {
 	d.Remediation = append([]diagnosis.Step{}, slices.Concat(restores, others, confirmation, prevention)...)
 }
 
-// onlyPrevents reports whether a step can wait until the outage is over. In a plan without a repair, such as that of a
-// bug with an upgrade, prevention is the fix.
-func (d *draft) onlyPrevents(st diagnosis.Step) bool {
-	if st.Purpose != diagnosis.ToPrevent || st.Case != "" || d.Defect != nil {
+// onlyPrevents reports whether the step at an index can wait until the outage is over. In a plan without a repair, such
+// as that of a bug with an upgrade, prevention is the fix. A later repair may be the restart that applies it.
+func (d *draft) onlyPrevents(i int) bool {
+	if st := d.Remediation[i]; st.Purpose != diagnosis.ToPrevent || st.Case != "" || d.Defect != nil {
 		return false
 	}
-	return slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToRepair))
+	repairs := withPurpose(diagnosis.ToRepair)
+	return slices.ContainsFunc(d.Remediation[:i], repairs) && !slices.ContainsFunc(d.Remediation[i:], repairs)
 }
 
 // leads reports whether the finding is a problem in its own right.

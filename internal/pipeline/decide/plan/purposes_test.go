@@ -93,6 +93,7 @@ func TestOrderForOngoing(t *testing.T) {
 	check(t, []row{
 		{"restore first, and confirm last", ordered("failed 0", having(confirm, look, repair, restore)), "Restore. Look. Repair. Confirm."},
 		{"prevention can wait", ordered("failed 0", having(repair, prevent, confirm)), "Repair. Confirm. Prevent."},
+		{"not if a repair applies it", ordered("failed 0", having(repair, prevent, repair, confirm)), "Repair. Prevent. Repair. Confirm."},
 		{"unless it is the only fix", ordered("failed 0", having(restore, prevent, confirm)), "Restore. Prevent. Confirm."},
 		{"one confirmation is enough", ordered("failed 0", having(step{Purpose: diagnosis.ToConfirm}, repair, confirm)), "Repair. Confirm."},
 		{"an alternative keeps its place", ordered("failed 0", having(look, restore.WithCase("down"), confirm)), "Look. If down, restore. Confirm."},
