@@ -337,7 +337,7 @@ diagnoses:
         command: zlog rules show recipe-change-ca
         warning: >-
           whatever enrolled under the old root must re-enroll. If the controller bootstrapped its own cluster, do not
-          add it without a reset.
+          add it without a reset. Keep its SANs, or peers will reject the new certificates.
         impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
       - confirm: Confirm that every member has connected.

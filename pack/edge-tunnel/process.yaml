@@ -369,9 +369,12 @@ signatures:
       - case: otherwise
         repair: Issue a new JWT, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+        warning: >-
+          deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
+          used.
         expect: >-
           no error. After `ENROLLMENT_EXISTS`, remove the identity's old enrollment with `ziti edge delete
-          enrollment`, which invalidates its JWT, and retry.
+          enrollment` and retry.
       - case: otherwise
         repair: Copy new.jwt to the current directory, and enroll with it.
         command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'

@@ -58,6 +58,7 @@ signatures:
         command: |-
           ziti edge create edge-router-policy {.identity}-routers \
             --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
+        warning: every identity that the policy matches gains access to that router.
         risky: true
       - case: the service has none of the identity's routers
         repair: Create a service edge router policy.
