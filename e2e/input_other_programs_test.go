@@ -182,3 +182,17 @@ func TestOtherPrograms_SystemctlStatus(t *testing.T) {
 		checkText(t, out+errOut, want, "No log records")
 	}
 }
+
+func TestOtherPrograms_LogNamedAfterARoleIsNotIgnored(t *testing.T) {
+	t.Parallel()
+	const line = `{"level":"fatal","msg":"cannot sweep the spool","time":"2026-11-22T20:08:11Z"}` + "\n"
+	for name, text := range map[string]string{
+		"router9.log": strings.Repeat(line, 31), "compose.log": strings.Repeat("router-1  | "+line, 3), "boot.log": line,
+	} {
+		dir := t.TempDir()
+		putFile(t, filepath.Join(dir, name), text)
+		if r := diagnoseJSON(t, "", "testdata/logs/healthy-join", dir); r.Verdict == diagnosis.Healthy {
+			t.Errorf("%s was ignored", name)
+		}
+	}
+}

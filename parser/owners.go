@@ -70,6 +70,14 @@ func (o *Owners) LacksZiti() (lacks bool) {
 // isOtherIfUnproven reports whether w is another program, given that none of its lines shows OpenZiti. A file that was
 // not understood may be OpenZiti's, and so may a paste.
 func (w *writer) isOtherIfUnproven() bool {
+	// Many pods have a container named "controller", so a container counts by the name of its pod or service.
+	name := w.name
+	if w.kind == containerWriter {
+		name = w.place
+	}
+	if isRoleName(name) {
+		return false
+	}
 	if w.kind != fileWriter || w.isCommon {
 		return true
 	}

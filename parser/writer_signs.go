@@ -22,7 +22,7 @@ var writersYAML []byte
 
 // writerSigns is the content of writers.yaml.
 type writerSigns struct {
-	Own, Locations, Terms, Supervisors, Others []string
+	Own, Locations, Terms, Roles, Supervisors, Others []string
 
 	SystemFiles []string `yaml:"system-files"`
 }
@@ -42,6 +42,11 @@ func containsAny(text string, parts []string) bool {
 func isZitiName(name string) bool {
 	name = strings.ToLower(name)
 	return containsAny(name, zitiProgramNames()) || containsAny(name, loadWriterSigns().Own)
+}
+
+// isRoleName reports whether a name is like ctrl2 or router-1.
+func isRoleName(name string) bool {
+	return slices.Contains(loadWriterSigns().Roles, strings.TrimRight(strings.ToLower(name), "-_0123456789"))
 }
 
 func isSupervisorName(name string) bool {

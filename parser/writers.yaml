@@ -11,7 +11,10 @@ locations: [github.com/openziti/, '@openziti/', org.openziti., ziti/controller, 
 terms: [terminator, edge router, api session, api-session, apisession, /edge/client/, /edge/management/, ziti context,
         ziti identity, ziti service, ziti network, ziti sdk, ziti dial, dial service, "service '", no service for address,
         load service updates, listener for service, session for service, posture check, posture response, xgress,
-        end-to-end-encrypted, browzer]
+        end-to-end-encrypted, browzer, any controllers, 'peer=tls:']
+
+# Names of files, tags and containers, without a final number, that may well be OpenZiti's. They are never ignored.
+roles: [ctrl, controller, router, edge-router, er, tunneler]
 
 # Programs that run or watch others. Their plain messages count if they name an OpenZiti program.
 supervisors: [systemd, init, kernel, audit, auditd, setroubleshoot, earlyoom, dockerd, containerd, crio, kubelet, k3s]
@@ -22,8 +25,8 @@ others: [apache2, avahi-daemon, chronyd, consul, coredns, cron, crond, dbus-daem
          httpd, istio-proxy, mariadb, mysql, mysqld, networkmanager, nginx, nomad, polkitd, postgres, postgresql, redis,
          redis-server, snapd, sshd, su, sudo, tailscaled, vault]
 
-# Files of /var/log that are skipped in directories and archives.
-system-files: ['apt/{eipp,history,term}.log*', '{dpkg,alternatives,fontconfig,yum,hawkey,boot,cloud-init}.log*',
-               'dnf*.log*', 'xorg.*.log*', 'ubuntu-advantage*.log*', 'dmesg.[0-9]*', 'log/{dmesg,bootstrap.log}',
-               '{unattended-upgrades,dist-upgrade,landscape,sysstat,anaconda}/*', 'log/installer/**',
+# Files of /var/log that are skipped in directories and archives. Names that a user might choose count only there.
+system-files: ['apt/{eipp,history,term}.log*', '{dpkg,alternatives,fontconfig,yum,hawkey,cloud-init}.log*',
+               'dnf*.log*', 'xorg.*.log*', 'ubuntu-advantage*.log*', 'dmesg.[0-9]*', 'log/{dmesg,boot.log*,bootstrap.log}',
+               'log/{unattended-upgrades,dist-upgrade,landscape,sysstat,anaconda}/*', 'log/installer/**',
                '{wtmp,btmp,lastlog,faillog,tallylog}*']
