@@ -84,10 +84,11 @@ func (e *Edit) addAddresses(data any) {
 	}
 }
 
-// changedFields returns the sorted keys whose values differ. The settings of a config count as its fields.
+// changedFields returns the sorted keys whose values differ. The settings of a host or intercept config count as its
+// fields. Those of other types have names that the user chose, which redaction would not know.
 func changedFields(before, after state) (keys []string) {
 	for key, is := range after {
-		if data, ok := is.(state); ok && key == "data" {
+		if data, ok := is.(state); ok && key == "data" && isTunnelerConfig(data) {
 			was, _ := before[key].(state)
 			keys = append(keys, changedFields(was, data)...)
 		} else if !reflect.DeepEqual(before[key], is) {
@@ -101,6 +102,11 @@ func changedFields(before, after state) (keys []string) {
 	}
 	slices.Sort(keys)
 	return keys
+}
+
+func isTunnelerConfig(data state) bool {
+	return slices.ContainsFunc([]string{"address", "addresses", "forwardAddress", "terminators"},
+		func(key string) bool { return data[key] != nil })
 }
 
 // stringsIn returns the strings among some JSON values and their elements.

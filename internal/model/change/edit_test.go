@@ -18,6 +18,7 @@ func TestParseEdit(t *testing.T) {
 		{"all users of another service", `null`, `{"identityRoles":["#all"],"serviceRoles":["@sv2"]}`, "", false, false},
 		{"a former port", `{"data":{"address":"db","port":5432}}`, `{"data":{"address":"db","port":1}}`, "port", true, false},
 		{"another port of the host", `null`, `{"data":{"address":"db","port":22}}`, "", false, false},
+		{"a custom type", `{"data":{"acme":1}}`, `{"data":{"acme":2}}`, "data", false, false},
 		{"host.v2", `null`, `{"data":{"terminators":[{"address":"db"}]}}`, "", true, false},
 		{"a cut line", `{"name":"an`, ``, "", false, false},
 	} {
