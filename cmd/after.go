@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/fileio"
 	"zlog/internal/report"
@@ -76,8 +77,8 @@ func (e *env) loadEarlier(c *cobra.Command, in inputFlags, earlier, newer []stri
 		paths = append(paths, matches...)
 	}
 	switch {
-	case len(paths) == 1 && isSavedReport(paths[0]):
-		return e.readEarlierReport(paths[0])
+	case len(paths) == len(earlier) && generic.Every(paths, isSavedReport): // the last counts, as for any other flag
+		return e.readEarlierReport(paths[len(paths)-1])
 	case len(earlier) > 1 && slices.ContainsFunc(paths, isSavedReport):
 		return nil, errors.New("give either one report or any number of logs")
 	}

@@ -36,7 +36,7 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOpt
 	all := slices.Concat(f.Findings, f.New)
 	mark, head := followUpHeadline(all)
 	if f.Inconclusive != "" {
-		mark, head = summary.StatusInconclusive, head+", but these logs do not rule out another"
+		mark, head = summary.StatusInconclusive, head+", but the logs do not rule out another"
 	}
 	if o.Quiet {
 		p.quietHeadline(mark, head, "")
@@ -57,7 +57,7 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, r *diagnosis.Result, o TextOpt
 	}
 	if f.Inconclusive != "" {
 		p.blank()
-		p.wrapped(indentBy(0), "Run zlog without --after to see what these logs leave open.", dim)
+		p.wrapped(indentBy(0), "Run zlog without --after to see what the logs leave open.", dim)
 	}
 	return p.flushWithSources(w)
 }

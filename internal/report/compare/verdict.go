@@ -17,6 +17,9 @@ func isAllClear(f *diagnosis.FollowUp) bool {
 func (c *comparison) carryVerdict(f *diagnosis.FollowUp) {
 	const retry = "Retry in a few minutes, and check again."
 	r := c.current.Result
+	if len(c.earlier.Inconclusive) > 0 && len(f.Findings) == 0 { // its errors were no finding, so nothing followed them
+		f.Inconclusive = c.earlier.Reason
+	}
 	if r.Verdict == diagnosis.Healthy {
 		return
 	}
