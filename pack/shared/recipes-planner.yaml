@@ -91,3 +91,17 @@ recipes:
       - investigate: Find out what changed when the failures began, and what ended them.
         command: sudo journalctl -S '{start|the start time}' -U '{end|the end time}'
         run-on: '{place|the affected host}'
+
+  - id: recipe-scheduled-job # the plan of an incident that recurs at a fixed interval
+    title: Stop a scheduled job from causing an outage
+    steps:
+      - investigate: Find the scheduled job that runs every {every|few hours}, last at {last|the start of the outage} UTC.
+        command: systemctl list-timers --all
+        run-on: '{place|the affected host}'
+        expect: >-
+          a backup, a scan, a batch job or a restart. Otherwise, look in cron, on the clients, and on the hosts that
+          share this one's network link.
+      - prevent: >-
+          Limit the job's bandwidth and concurrent connections, or add capacity for it. If it restarts or pauses
+          something, move it to a quiet time.
+      - confirm: After the job's next run, confirm with fresh logs that the failures did not return.

@@ -198,7 +198,7 @@ recipes:
         with: {node: '{node|the affected host}'}
       - do: >-
           Set `raft.minClusterSize` to 99, so that the empty controller does not bootstrap its own cluster.
-          Keep any old line as a comment.
+          Use the existing `raft` section, and keep any old line as a comment.
         command: "@edit-controller-setting '^ *minClusterSize:'"
         write: |
           raft:

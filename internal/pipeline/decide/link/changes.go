@@ -25,7 +25,7 @@ var stepsOfLayer = map[rules.Layer]string{
 type onset struct {
 	*network
 	g           *group
-	involved    inventory.Set          // the nodes at fault or, if those are unknown, both ends of the failing connections
+	involved    inventory.Set          // the nodes at fault or else both ends of the failing connections
 	suspects    []string               // see suspectsOf
 	failing     []string               // the steps and reasons with which dials fail
 	identifiers func() map[string]bool // listIdentifiers, computed once

@@ -48,6 +48,7 @@ recipes:
   - {id: recipe-long, title: Long, steps: [{do: A., versions: "<2.0"}, {do: B.}, {do: C.}, {do: D.}, {do: E.}, {do: F.}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
   - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
+  - {id: recipe-scheduled-job, title: Job, steps: [{investigate: Job.}]}
   - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
   - {id: recipe-stopped-unit, title: Start, steps: [{restore: "Start {unit}."}]}
   - id: recipe-confirm-fix

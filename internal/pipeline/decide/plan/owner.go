@@ -20,6 +20,8 @@ func (d *draft) takeStepsOfOwner() {
 		return
 	case d.repairsConclusiveBug(): // removing its trigger would leave the damage
 		d.repeatOnOtherNodes()
+	case d.followsSchedule():
+		d.replace(d.stepsForSchedule())
 	case len(trigger) > 0 && (a.Fault != nil || !d.keepsOwnSteps()): // a line shows what produced the incident
 		d.replace(trigger)
 	case a.Fault != nil: // the lead's steps are about one connection
@@ -33,6 +35,21 @@ func (d *draft) takeStepsOfOwner() {
 	d.upgradeForConclusiveBug()
 	// A change before the incident may be a coincidence, so it adds only the step that undoes it.
 	d.prepend(generic.Filter(d.expand(a.Change), restoresService)...)
+}
+
+// followsSchedule reports whether the incident recurs at a fixed interval, and no error or rule says more about why.
+func (d *draft) followsSchedule() bool {
+	inc := d.Finding.Incident
+	if inc == nil || inc.Schedule == nil || d.Defect != nil {
+		return false
+	}
+	return d.Advice.Cause == nil && !inc.Lead().Class.NamesCause() && !d.keepsOwnSteps()
+}
+
+func (d *draft) stepsForSchedule() []diagnosis.Step {
+	inc, values := d.Finding.Incident, d.placeAndPeriod()
+	values["every"], values["last"] = inc.Schedule.Interval(), inc.From.UTC().Format("15:04")
+	return d.recipeSteps("recipe-scheduled-job", values)
 }
 
 // keepsOwnSteps reports whether the finding's rule yields neither to a trigger nor to an inner error.

@@ -22,6 +22,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 		return &finding.Procedure{Steps: list(rules.RemediationStep{Do: do}), Value: func(string) string { return "" }}
 	}
 	inner := &rules.Meaning{Steps: list(look)}
+	scheduled := func(d *draft) { d.Finding.Incident.Schedule = &finding.Schedule{} }
 	stopped := says("Start.")
 	stopped.Steps[0].Purpose = diagnosis.ToRestore
 	whole, proven := &rules.Meaning{Steps: list(restore, repair, confirm)}, &rules.Meaning{Steps: list(repair), RepairsConfirmedCause: true}
@@ -38,6 +39,8 @@ func TestUnedited_OneOwner(t *testing.T) {
 		{"what it stopped is started", from(finding.Advice{Change: stopped}), "Start. Repair."},
 		{"the CLI's output outranks all", from(finding.Advice{Change: says("Change."), Settled: says("Settled.")}), "Settled."},
 		{"other nodes have the same fault", steps(finding.Advice{RepeatOn: list("c2")})[1].RunOn.Hosts, "[c2]"},
+		{"a schedule", instructions(steps(finding.Advice{}, scheduled)), "Job."},
+		{"a confirmed cause outranks it", instructions(steps(finding.Advice{Meaning: proven}, scheduled)), "Repair."},
 		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner, rules.GivenInstallations{}).Remediation), "Look."},
 	})
 }
