@@ -324,6 +324,17 @@ signatures:
         run-on: the controller's host
         warning: do not restart the controller until this works; that clears its cached keys.
         for: not did-not-parse or illegal-base64-data
+      - case: the JWKS URL is wrong
+        repair: Update the signer with CLI 1.6.1 or later.
+        command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
+        warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
+        for: not did-not-parse or illegal-base64-data or unknown-authority or not-permitted
+      - case: the test fails
+        repair: >-
+          Allow the controller to reach the provider in DNS and firewalls, or restore the provider. Versions 1.6.20
+          and 2.0.3 ignore `HTTPS_PROXY`.
+        for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
+        risky: true
       - repair: Add the provider's CA to the system trust store, then restart the controller.
         run-on: the controller's host
         warning: >-
@@ -344,17 +355,6 @@ signatures:
           endpoint.
         warning: with a static certificate, users are locked out when the provider rotates its key.
         for: illegal-base64-data
-      - case: the JWKS URL is wrong
-        repair: Update the signer with CLI 1.6.1 or later.
-        command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
-        warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
-        for: not did-not-parse or illegal-base64-data
-      - case: the test fails
-        repair: >-
-          Allow the controller to reach the provider in DNS and firewalls, or restore the provider. Versions 1.6.20
-          and 2.0.3 ignore `HTTPS_PROXY`.
-        for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
-        risky: true
     see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
       were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).

@@ -36,6 +36,10 @@ diagnoses:
         for: nil-not-string
       - recipe: recipe-start
         with: {node: '{node}'}
+      - confirm: After a minute, confirm that the controller has stayed up.
+        command: '@status ziti-controller'
+        expect: running, with no restart since yours. In a cluster, changes work again once most voters are up.
+        run-on: each host that you corrected
     confirm:
       - command: sudo python3 -c 'import sys,yaml; yaml.safe_load(open(sys.argv[1]))' "${CONFIG:?the configuration file}"
         expect: a parse error, unless the fault is an invalid value

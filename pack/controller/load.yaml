@@ -154,7 +154,21 @@ signatures:
     causes:
       - Many clients or routers are connecting at once.
       - The host has too little CPU to complete handshakes, so the limiter has lowered its limit.
-    remedy: Check the host's CPU load. Add CPUs if it is high; otherwise, raise `tls.rateLimiter.maxSize` and restart.
+    steps:
+      - check: Check the host's CPU load.
+        command: uptime
+        expect: a load below the number of CPUs.
+        run-on: the controller's host
+      - case: clients are reconnecting after an outage, and the errors are becoming rarer
+        repair: Wait for them to finish.
+      - case: the load is high
+        repair: Add CPUs.
+      - case: otherwise
+        repair: Raise `tls.rateLimiter.maxSize` in the configuration, and restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: restarting makes all of its clients and routers reconnect. In a cluster, restart one at a time.
+        impact: stop
     samples:
       match:
         - '{"_context":"tls:0.0.0.0:1280","error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"192.0.2.7:40112","time":"2026-11-22T19:43:15.356Z"}'

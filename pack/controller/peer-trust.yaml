@@ -342,7 +342,7 @@ diagnoses:
         member: '{odd,refusal.address.name,refusal.address}'
       - confirm: Confirm that every member has connected.
         command: '@cluster list'
-        expect: one leader, and true in every row of the CONNECTED column.
+        expect: one leader, and true in every row of the CONNECTED column. Add a missing new controller again.
         run-on: the leader
     confirm:
       - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"

@@ -300,7 +300,12 @@ diagnoses:
       {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
       started.
     remedy:
-      - repair: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
+      - case: the common name is this controller's ID
+        repair: Reissue the server certificate, with a SPIFFE ID that ends in that name.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA and all SANs, but not the wrong SPIFFE ID. Do not rename or remove the member.
+      - case: the SPIFFE ID is right
+        repair: Reissue the client certificate. If the CA has no trust domain, use the full SPIFFE URI.
         command: |-
           @pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?its CA}" \
             --key-file "${KEY_NAME:?its key name}" --client-name {bad.id|the controller ID} \
@@ -309,7 +314,8 @@ diagnoses:
         warning: >-
           an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue
           the server certificate instead.
-      - repair: Point `identity.cert` to reissued.chain.pem, and renew it yearly.
+      - case: the SPIFFE ID is right
+        repair: Point `identity.cert` to reissued.chain.pem, and renew it yearly.
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}

@@ -452,12 +452,15 @@ diagnoses:
           ziti edge list service configs {dial.other} -j
         expect: the same `addresses` and `portRanges` in both.
       - case: the connections are meant for {dial.other}
-        repair: Give {dial.service} an intercept config with another address, or remove the client from its Dial policy.
+        repair: Change the address in the intercept config of {dial.service}, or remove the client from its Dial policy.
         warning: if both services share one config, create a new one. An edit would change both.
       - case: otherwise
         check: Check that an identity may host {dial.service}.
         command: ziti edge policy-advisor services {dial.service} -q
         expect: '`Bind: Y` for an identity whose tunneler is running.'
+      - confirm: >-
+          Confirm the fix by connecting to the address of {dial.other} from {dial.client|an affected client}. The
+          intended service should respond.
     confirm:
       - command: ziti edge list configs 'limit none' -j
         expect: the same addresses and port ranges as in the intercept config of the other service

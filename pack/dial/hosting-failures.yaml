@@ -205,7 +205,7 @@ diagnoses:
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
         expect: >-
           a successful connection. If a running server still refuses, correct its listen address or its firewall. In a
-          container, localhost is the container itself.
+          container, localhost is the container itself. If the server has moved, test its new address instead.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
           Find out from its own log whether the server at {dial.server|the service's backend address} was listening.
@@ -290,8 +290,12 @@ diagnoses:
         repair: Start the server at {dial.server|the service's backend address}.
         for: server-down
       - case: the server has moved
-        repair: Correct its address in the service's host config, which this command shows.
+        repair: Find the service's host config.
         command: ziti edge list service configs {dial.service|the service} -j
+        for: not others-succeed
+      - case: the server has moved
+        repair: Correct `address` in that config.
+        warning: this changes every service that uses the config.
         for: not others-succeed
       - case: otherwise
         repair: >-
@@ -299,7 +303,7 @@ diagnoses:
         risky: true
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
-        expect: a successful connection.
+        expect: a successful connection. If the server has moved, test its new address instead.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
           Find out whether the server at {dial.server|the service's backend address} was down, or a firewall or route in
@@ -598,6 +602,7 @@ diagnoses:
     remedy:
       - check: Compare the ports in the intercept config of {dial.service|the service} with those of its host config.
         command: ziti edge list service configs {dial.service|the service name} -j
+        expect: the `name` of each config, and a port in `portRanges` that `allowedPortRanges` lacks.
         for: [allowed-port-ranges, port-not-allowed]
       - repair: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept

@@ -219,14 +219,19 @@ diagnoses:
       The link from {link.from|one router} to {link.to|another} dropped and recovered {link.times} times after
       {link.since}. {link.cut| }
     remedy:
-      - check: Measure packet loss between the routers for several minutes.
+      - check: Measure packet loss between the routers for several minutes, while the link is failing.
         command: mtr --report -c 300 {peer-host|the hostname of the other router}
         expect: no loss at the last hop.
         run-on: '{link.from|one of the routers}'
+      - case: a backup or other bulk transfer fills the uplink at those times
+        repair: Throttle that transfer.
       - case: packets are lost
         repair: Have the network repaired from the hop where the loss begins.
       - case: otherwise
         repair: Raise the connection timeouts of firewalls, VPNs and load balancers on the path.
+      - confirm: Confirm that the link stays up. List the links now, and again after it would usually have failed.
+        command: ziti fabric list links 'limit none'
+        expect: the same link ID both times, and no new link errors in the routers' logs.
       - investigate: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
         for: resolved
     confirm:

@@ -326,9 +326,18 @@ signatures:
       - check: Find the service with the most open connections (ziti-edge-tunnel 1.1.4 and later).
         command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
-      - repair: Stop the application that is holding them open, once you know what depends on it.
+      - case: the load is legitimate, such as a batch job
+        repair: >-
+          Limit its concurrent connections, spread it over more tunnelers or use a router's built-in tunneler.
+      - case: otherwise
+        repair: Stop the application that is holding the connections open, once you know what depends on it.
         run-on: the tunneler's host
+      - confirm: During the next peak, confirm that new connections succeed.
+        command: '@tunneler ip_dump'
+        expect: fewer connections than the limit.
+        run-on: the tunneler's host (with sudo on Linux)
       - prevent: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
+        for: resolved
     see-also: Applications see only a connection timeout.
 
   - id: tunneler-buffers-exhausted

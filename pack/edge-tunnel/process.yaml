@@ -227,11 +227,11 @@ signatures:
     steps:
       - repair: If every message is `Restored` or `keeping existing file`, ignore them.
         for: not failed-copy
-      - repair: If a copy failed, back up the named file immediately, for example to C:\ziti-saved.
+      - repair: If a copy failed, back up the named file's whole directory immediately, for example to C:\ziti-saved.
         run-on: the client, as administrator
         warning: Windows deletes Windows.old after a few days, and it holds the only copy of the key.
       - repair: >-
-          Copy the file, with its original name, to
+          Copy all files of that directory, with their original names, to
           C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry. Create that directory if it is missing.
         run-on: the client, as administrator
         warning: do not overwrite an existing file there; it is newer.

@@ -61,31 +61,37 @@ diagnoses:
         if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id]}
       - {id: router-missing, if: {text: [unknown/unenrolled router, no router with id, router with id … not found]}}
       - {id: router-on-record, if: {text: [fingerprint mismatch, enrollment incomplete, unknown authority]}}
+      - id: rejected-by-router
+        if: {text: [failed to verify certificate, 'ctrl (x509:'], not-text: [verify dialer]}
     remedy:
+      - investigate: Find out whether a proxy inspected the router's TLS traffic, or the controller's CA changed.
+        for: [resolved, not rejected-by-controller]
       - check: Check the issuer of the certificate that arrives.
         command: '@inspect-control-certificate {.host} {.port}'
         expect: your network's CA.
         run-on: the router's host
         for: not rejected-by-controller
-      - repair: If it is not your CA, exempt the router's traffic from TLS inspection.
-        for: not rejected-by-controller
-      - investigate: Find out whether a proxy inspected the router's TLS traffic, or the controller's CA changed.
-        for: [resolved, not rejected-by-controller]
       - check: Check whether the router exists. Add `-j` to see fingerprints.
         command: ziti fabric list routers 'limit none'
         expect: no row if it was deleted.
+        for: not rejected-by-router
+      - case: the issuer is a firewall or proxy
+        repair: >-
+          Exempt the addresses of all controllers and routers from TLS inspection, for every router and tunneler at
+          that site. Nothing needs a new enrollment.
+        for: not rejected-by-controller
       - case: the router does not belong to this network
         repair: Stop it.
         command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
-      - case: the router exists with no fingerprint or a different one, or does not trust the controllers' CA
+      - case: the router exists with no fingerprint or a different one, or the network's own CA has changed
         repair: Re-enroll it, which also refreshes its CA bundle.
         recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
         warning: this invalidates the router's certificate immediately.
         risky: true
-        for: not router-missing
+        for: [not router-missing, any]
       - case: the router was deleted by mistake
         repair: Recreate the router and enroll it.
         recipe: recipe-recreate-router
@@ -218,6 +224,10 @@ diagnoses:
           recipe-use-router-token` describes.
         command: ziti edge create edge-router {.newname|a new name} -o router.jwt
         warning: do not re-enroll the existing router for this; that would lock out the original.
+      - confirm: After five minutes, confirm that dials through the router succeed, and that the conflict has ended.
+        command: '@log-recent ziti-controller 5m'
+        expect: no new "router already connected" error.
+        run-on: '{node}'
     confirm:
       - command: ziti fabric list routers 'limit none'
         expect: the router stays online while one of the two is stopped

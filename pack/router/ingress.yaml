@@ -334,7 +334,7 @@ signatures:
     steps:
       - repair: Restart the client so that it re-authenticates.
         run-on: the client's host
-      - prevent: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
+      - repair: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
         warning: back up the database first. Upgrading restarts each router and drops its connections.
     see-also: C SDK clients log the same error after `connect rejected:`.
 

@@ -97,21 +97,27 @@ signatures:
         command: '@tunneler submit_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         for: not enroll-event
-      - case: the user has not set one up
+      - case: a person uses the host and has not set one up
         repair: Start MFA enrollment, and add the secret to an authenticator app.
         command: '@tunneler enable_mfa -i {file|the full path of the identity file}'
         run-on: the client (with sudo on Linux)
         for: not enroll-event or already-enrolled
-      - case: the user has not set one up
+      - case: a person uses the host and has not set one up
         repair: Verify the enrollment with the app's first code.
         command: '@tunneler verify_mfa -i {file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client (with sudo on Linux)
         for: not enroll-event or already-enrolled
       - case: the host runs unattended
-        repair: Assign an auth policy without MFA, and remove the identity's MFA enrollment.
+        repair: Assign an auth policy without MFA, and remove any MFA enrollment of the identity.
         warning: anyone who copies the identity file can then authenticate without a code.
         for: [not enroll-event, any]
         risky: true
+      - case: the host runs unattended
+        repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client
+        warning: this drops all connections through the tunneler, for every identity.
+        for: [not enroll-event, any]
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
         expect: a `Services` list under the identity.
