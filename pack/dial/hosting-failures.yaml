@@ -295,6 +295,10 @@ diagnoses:
         for: not others-succeed
       - case: the server has moved
         repair: Correct `address` in that config.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
         warning: this changes every service that uses the config.
         for: not others-succeed
       - case: otherwise
@@ -607,6 +611,10 @@ diagnoses:
       - repair: >-
           Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
           config instead.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
         warning: every identity that can dial the service gains access to what you add.
         for: allowed-port-ranges
         risky: true
@@ -616,6 +624,10 @@ diagnoses:
       - repair: >-
           Add the rejected value to `allowedAddresses` or `allowedProtocols`, as the error says.
           If it should stay blocked, remove it from the intercept config instead.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
         warning: every identity that can dial the service gains access to what you add.
         for: not allowed-port-ranges or source-ip or no-destination
         risky: true
@@ -623,6 +635,10 @@ diagnoses:
         command: ziti edge list service configs {dial.service|the service name} -j
         for: source-ip
       - repair: If that source IP is intended, add it to `allowedSourceAddresses`. Otherwise, correct `sourceIp`.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
         warning: every identity that can dial the service can then reach the server from that address.
         for: source-ip
         risky: true

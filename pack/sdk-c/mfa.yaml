@@ -109,6 +109,7 @@ signatures:
         for: not enroll-event or already-enrolled
       - case: the host runs unattended
         repair: Assign an auth policy without MFA, and remove any MFA enrollment of the identity.
+        command: ziti edge update identity {.identity|the identity name} -P {.policy}
         warning: anyone who copies the identity file can then authenticate without a code.
         for: [not enroll-event, any]
         risky: true

@@ -43,6 +43,8 @@ verbs:
   - {verb: "ziti edge create enrollment ott", min: 1, max: 1, flags: [-o]}
   - {verb: "ziti edge create identity", min: 1, max: 1, flags: [-a, -o]}
   - {verb: "ziti edge create config", min: 2, max: 3, flags: [-f]}
+  - {verb: "ziti edge show config", min: 1, max: 1}
+  - {verb: "ziti edge update config", min: 1, max: 1, flags: [-f, -d, --data, --json-file]}
   - {verb: "ziti edge update service", min: 1, max: 1, flags: [--configs]}
   - {verb: "ziti edge delete terminator", min: 1, max: -1}
   - {verb: "ziti edge list service terminators", min: 1, max: 2}
