@@ -11,9 +11,12 @@ import (
 	"zlog/rules/ruletest"
 )
 
-// loadLastMergingRelease loads a user's files on top of the last release that may have merged signatures.
-func loadLastMergingRelease(t *testing.T, user []rules.File) *rules.Set {
-	files := releasedPack(t, releasedDir+"7054b2b4/")
+// lastMergingRelease is the last release that may have merged signatures.
+const lastMergingRelease = "7054b2b4"
+
+// loadRelease loads a user's files on top of the pack of a release.
+func loadRelease(t *testing.T, release string, user []rules.File) *rules.Set {
+	files := releasedPack(t, releasedDir+release+"/")
 	for i := range files {
 		files[i].Builtin = true
 	}
@@ -27,7 +30,7 @@ func loadLastMergingRelease(t *testing.T, user []rules.File) *rules.Set {
 func TestReleased_SignaturesStaySeparate(t *testing.T) {
 	t.Parallel()
 	current, owners := loadBuiltinRules(t), map[string]string{}
-	for _, sig := range loadLastMergingRelease(t, nil).Signatures {
+	for _, sig := range loadRelease(t, lastMergingRelease, nil).Signatures {
 		for _, id := range current.CurrentIDs(sig.ID) {
 			if other := owners[id]; other != "" {
 				t.Errorf("an override of %s also changes %s; keep both, and share their advice with same-as",
@@ -42,9 +45,9 @@ func TestReleased_CopyOfPackLosesNoLines(t *testing.T) {
 	t.Parallel()
 	testscope.SkipUnlessExhaustive(t)
 	parse := ruletest.NewParseFunc(t.Context(), nil)
-	for _, release := range releases {
+	for i, release := range releases {
 		copied := releasedPack(t, releasedDir+release+"/")
-		released := loadLastMergingRelease(t, copied)
+		released := loadRelease(t, releases[max(i, slices.Index(releases, lastMergingRelease))], copied)
 		current, err := builtin.Load(builtinPack, copied)
 		must(t, err)
 		for _, line := range exampleLines(t, released) {
