@@ -77,7 +77,10 @@ func TestDescribe_LogsDecideBetweenAlternatives(t *testing.T) {
 		"one is confirmed":           {planFor(t, "outdated", three), "Issue. Install. Restart."},
 		"two are confirmed":          {planFor(t, "outdated proxy", three), "If proxied, bypass. If old, issue. If old, install. Otherwise, open. Restart."},
 		"its own if only selects it": {planFor(t, "EOF", "[{case: cut, if: {text: EOF}, repair: Retry.}, "+rest), "If cut, retry. Otherwise, open. Restart."},
-		"only the last stays":        {planFor(t, "cannot connect", proxied+rest), "Open. Restart."},
+		"a risky one outlives a refuted check": {
+			planFor(t, "EOF", "[{check: Look.}, {check: Ask., for: proxied}, {case: shut, repair: Allow., risky: true}]"), "Look. If shut, allow.",
+		},
+		"only the last stays": {planFor(t, "cannot connect", proxied+rest), "Open. Restart."},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %q, want %q", name, c[0], c[1])

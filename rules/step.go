@@ -159,6 +159,9 @@ func (l *LineContext) selectSteps(list []RemediationStep, kind stepList) (steps 
 		form := l.checkApplicability(st.If)
 		truth, tests := l.judgeAll(st.For, &st)
 		isDecided := st.Risky && lastCheck >= 0 && lastCheck == decidingCheck(list, i)
+		if st.Case != "" { // it states its own condition, which any earlier check may answer
+			isDecided = slices.ContainsFunc(steps, func(s RemediationStep) bool { return s.Purpose.Looks() })
+		}
 		isUnproven := st.Risky && truth != logic.Yes && !st.isFor(AnyCause) && !isDecided && !l.partial
 		if form.ruledOut || truth == logic.No || isUnproven || l.isAnswered(&st) {
 			continue

@@ -168,6 +168,9 @@ signatures:
       - check: Check the signer's issuer, audience and claims property.
         command: ziti edge list ext-jwt-signers -j
         expect: the same values as in the token.
+      - case: the provider has replaced its signing key
+        repair: Re-authenticate to get a token signed with the current key.
+        if: {text: [token is unverifiable]}
       - case: the identity's external ID is wrong
         repair: Correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}

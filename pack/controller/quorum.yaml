@@ -480,11 +480,11 @@ diagnoses:
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
         expect: a timeout or "No route to host" while the partition lasts. If it connects, the network has recovered.
         run-on: '{link.member,node}'
-      - case: the connection is refused
-        repair: Start the controller.
+      - case: that controller is stopped
+        repair: Start it.
         command: '@start ziti-controller'
         run-on: "{link.peer,peer|the other controller's host}"
-      - case: the test fails in another way
+      - case: the test fails although it is running
         repair: >-
           Restore the path between the controllers: check firewalls and security groups for the control port, then
           routes and MTU. They catch up automatically.

@@ -81,7 +81,7 @@ diagnoses:
           that site. Nothing needs a new enrollment.
         for: not rejected-by-controller
       - case: the router does not belong to this network
-        repair: Stop it.
+        repair: Stop the router.
         command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.

@@ -342,9 +342,9 @@ recipes:
       - do: '{do|Add the controller again at its new address.}'
         command: '@cluster add {address|the new address (tls:HOST:PORT)} --voter={voter|the value in the VOTER column for its stored address}'
         run-on: '{other|the leader}'
-      - confirm: Confirm that the member has moved.
+      - confirm: Confirm that the member has reconnected.
         command: '@cluster list'
-        expect: one row for it, connected at the new address.
+        expect: one row for it, connected at the address that it now advertises.
         run-on: the leader
 
   - id: recipe-rejoin-node
