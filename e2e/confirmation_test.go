@@ -34,7 +34,12 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "confirm", false},
 		"a removed member":       {first("", "testdata/raft/removed-running"), "no longer running", false},
 	} {
-		last := c.finding.Remediation[len(c.finding.Remediation)-1]
+		var last diagnosis.Step
+		for _, st := range c.finding.Remediation {
+			if st.Purpose != diagnosis.ToPrevent {
+				last = st
+			}
+		}
 		if !strings.Contains(strings.ToLower(last.Do+last.Expect), c.want) || strings.Contains(last.Command, "--after") != c.offersAfter {
 			t.Errorf("%s: the last step is %q, with the command %q", name, last.Do, last.Command)
 		}

@@ -151,8 +151,8 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(rejoins && !old, c.keep, "", add+" --app-type")
 	step(old, c.reset, "`raft.minClusterSize` back", "sed |(sudoedit|edit configmap) .*grep ")
 	step(true, "", "^Repeat the changes .*Re-enroll", "^$")
-	step(true, "", "exactly one controller", "^$")
 	step(true, "", "", `^zlog new-logs/ --after `)
+	step(true, "", "more than one controller", "^$")
 	return steps
 }
 

@@ -169,7 +169,7 @@ top.document.getElementById("told").textContent=[seen("header h1"),seen("header 
 	r := loadResult(t, "two-bootstrapped-join")
 	r.Timeline = hostileResult().Timeline
 	page := strings.Replace(renderHTML(t, Page{Result: r}), pageJS, "", 1)
-	if got := evalInFrame(t, page, 1000, look); got != "1 1 5 2 1 0" {
+	if got := evalInFrame(t, page, 1000, look); got != "1 1 5 3 1 0" {
 		t.Errorf("visible headlines, first steps, evidence lines, commands, charts and buttons: %s", got)
 	}
 }

@@ -481,10 +481,11 @@ diagnoses:
         expect: a timeout or "No route to host" while the partition lasts. If it connects, the network has recovered.
         run-on: '{link.member,node}'
       - case: that controller is stopped
-        repair: Start it.
+        repair: Start the controller.
         command: '@start ziti-controller'
         run-on: "{link.peer,peer|the other controller's host}"
-      - case: the test fails although it is running
+        for: stopped
+      - case: the test fails
         repair: >-
           Restore the path between the controllers: check firewalls and security groups for the control port, then
           routes and MTU. They catch up automatically.

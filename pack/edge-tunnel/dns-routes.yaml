@@ -47,6 +47,7 @@ signatures:
           `hostPath` volume and a privileged container in Kubernetes.
         warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+        if: {only-for: [docker, kubernetes]}
         for: device-not-opened
         risky: true
       - case: '/dev/net/tun is missing on a Linux host'
