@@ -457,6 +457,7 @@ diagnoses:
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: if both services share one config, create a new one. An edit would change both.
       - case: otherwise
         check: Check that an identity may host {dial.service}.

@@ -299,6 +299,7 @@ diagnoses:
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: this changes every service that uses the config.
         for: not others-succeed
       - case: otherwise
@@ -615,6 +616,7 @@ diagnoses:
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         for: allowed-port-ranges
         risky: true
@@ -628,6 +630,7 @@ diagnoses:
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         for: not allowed-port-ranges or source-ip or no-destination
         risky: true
@@ -639,6 +642,7 @@ diagnoses:
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: every identity that can dial the service can then reach the server from that address.
         for: source-ip
         risky: true

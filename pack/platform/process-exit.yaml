@@ -324,7 +324,6 @@ diagnoses:
       - investigate: >-
           Search {end.tracker|the program's issue tracker} for the panic message and `{end.crash.called|the first
           function}`. If there is no match, open an issue with the full stack trace and version.
-      - confirm: Confirm that the program now runs without a panic.
       - prevent: If the panic recurs, upgrade to the version with the fix, or else to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
     confirm:
