@@ -242,7 +242,7 @@ signatures:
         check: read its log.
     steps:
       - case: the router runs 2.0.0
-        repair: Upgrade it, or rebuild the hosting application with Go SDK 1.5.4 or later.
+        repair: Upgrade the router. Or rebuild the hosting application with Go SDK 1.5.4 or later.
         warning: upgrading restarts the process and drops its connections.
       - case: otherwise
         repair: Restart the hosting application so that it binds again.
