@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -56,5 +57,22 @@ func TestClaims_PathBlamesNoHostForAMissingInstance(t *testing.T) {
 	path := diagnoseJSON(t, "", "testdata/released/logs/instance-not-hosted").Diagnoses[0].Dial.Path
 	if last := path[len(path)-1]; last.Role != "host" || last.Node != "" {
 		t.Errorf("the path ends with %+v, want a host without a name", last)
+	}
+}
+
+func TestClaims_CauseThatALineOnlyAllowsIsPossible(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	for id, msg := range map[string]string{
+		"go-no-edge-router":                     "no edge routers connected in time: context deadline exceeded",
+		"oidc-certificate-does-not-fit-session": "no client certificate presented",
+	} {
+		m := describeLine(pack, pack.Signature(id), msg)
+		if cause := confirmedCause(m); cause != "" {
+			t.Errorf("%s: %q does not prove %q", id, msg, cause)
+		}
+		if !slices.ContainsFunc(m.Steps, func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRepair }) {
+			t.Errorf("%s: no repair in %v", id, m.Steps)
+		}
 	}
 }

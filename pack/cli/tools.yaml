@@ -134,7 +134,7 @@ signatures:
       - cause: The tunneler is stopped, or you lack permission to use its socket (root or the `ziti` group on Linux).
         check: run `sudo systemctl status ziti-edge-tunnel`, or `Get-Service ziti` on Windows.
         if: {text: [connect]}
-      - cause: The tunneler exited while handling the command.
+      - cause: The command reached the tunneler, but the connection broke before the response arrived.
         check: its log stops at the same time.
         if: {text: [read from pipe]}
       - {id: windows, if: {text: [to pipe, from pipe]}} # only the Windows build prints these

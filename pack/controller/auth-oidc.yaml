@@ -149,13 +149,15 @@ signatures:
       The reason is in the `oidc_error` values of the message, which is not in JSON format and does not identify the
       client.
     causes:
-      - cause: The client was offline too long or logged out, so its refresh token is no longer valid.
+      - cause: The client's refresh token had expired or been revoked, so the client must re-authenticate.
         check: a successful authentication follows a single error.
         if: {text: [refresh token expired, revoked]}
-      - cause: The client renewed its certificate, or its token was copied to another device (2.x).
+      - cause: >-
+          The client presented a different certificate from the one that its token is bound to, as it does after a
+          renewal.
         check: the same device fails repeatedly.
         if: {text: [peer certificate fingerprint does not match token]}
-      - cause: The request came from a script, scanner or misconfigured OIDC client instead of a Ziti client.
+      - cause: The request lacked the client ID or redirect URI that a Ziti client sends.
         if: {text: [client not found, auth request is missing redirect_uri]}
       - id: redirect-uri
         cause: A custom application uses a redirect URI that is not in the `edge-oidc` API's `redirectURIs`.
@@ -310,10 +312,15 @@ signatures:
         cause: A proxy in front of the controller terminates TLS.
         check: all clients fail, and they do not see the controller's own certificate.
         if: {text: [no client certificate presented]}
+      - cause: >-
+          The client presented a different certificate from the one that it authenticated with, as it does after a
+          renewal.
+        check: other clients succeed through the same address.
+        if: {text: [no client certificate presented]}
       - cause: The client renewed its certificate, or its token was copied to another host.
         check: only one `fingerprint` is affected, and re-authenticating fixes it.
         if: {text: [does not match any bound fingerprint]}
-      - cause: The certificate expired during the API session.
+      - cause: The certificate does not chain to a CA that the controller currently trusts.
         if: {text: [is expired]}
       - id: not-issued-by
         cause: The issuing CA was removed or disabled.

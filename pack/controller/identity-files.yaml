@@ -150,7 +150,7 @@ signatures:
     causes:
       - cause: The path is wrong, or is relative to a different working directory.
         if: {not-text: [permission denied]}
-      - cause: Another user owns the file.
+      - cause: The service user lacks permission to read the file.
         if: {text: [permission denied]}
       - cause: The secret or volume is not mounted.
         if: {not-text: [permission denied]}

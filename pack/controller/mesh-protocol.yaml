@@ -127,7 +127,7 @@ signatures:
     causes:
       - cause: The dialer stopped or timed out.
         if: {text: [EOF, i/o timeout]}
-      - cause: A device on the network path is corrupting data.
+      - cause: A TLS record failed its integrity check.
         if: {text: [bad record MAC]}
     remedy: Ignore occasional messages. If `bad record MAC` recurs, investigate the network path between the hosts.
     samples:

@@ -494,7 +494,7 @@ signatures:
       period. The fields count dropped messages by level. By default, a full queue drops only `info` and below.
     causes:
       - id: downstream-handler-error
-        cause: The log's disk is full, or the program that reads the log has exited.
+        cause: The process could not write to its log output.
         if: {text: [downstream handler error]}
       - cause: The log consumer is slow, such as a pipe, busy journal or remote log driver.
         check: run `journalctl --disk-usage` and review the log service's load.

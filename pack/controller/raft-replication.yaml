@@ -321,7 +321,7 @@ signatures:
       - {msg: leadership transfer to preferred leader failed}
     meaning: The transfer was rejected or did not finish in time. The rest of the message gives the reason.
     causes:
-      - cause: The target is down, behind or too slow to take over within the election timeout.
+      - cause: The target did not take over within the election timeout.
         if: {text: [leadership transfer timeout]}
       - cause: There is no other voter to transfer leadership to.
         if: {text: [cannot find peer]}

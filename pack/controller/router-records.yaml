@@ -203,7 +203,7 @@ signatures:
         confirmed-by: [node is not the leader, leadership lost, cluster has no leader, rate limiter shutting down]
       - cause: The cluster is read-only because the controllers run different versions.
         if: {text: [different versions detected]}
-      - cause: The controller was still joining and had no record yet.
+      - cause: The controller had no record, as is normal while it joins.
         if: {text: [controller with id … not found]}
       - cause: Two controllers have the same common name in their server certificates.
         if: {text: [must be unique]}

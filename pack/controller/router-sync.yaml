@@ -222,11 +222,11 @@ signatures:
       - could not load initial index # controller/sync_strats/sync_instant.go, from 0.34.0
     meaning: Startup cannot continue without the model, so the controller exits.
     causes:
-      - cause: The standalone controller's database is on a full or read-only disk.
+      - cause: The controller could not read or store the model's index in its database.
         check: read `error`, and run `df -h` on the database's volume.
         if: {text: [could not load initial index]}
       - id: record-unreadable
-        cause: A database record is unreadable.
+        cause: The controller could not load the model's records from its database.
         check: '`error` identifies the same record at every startup.'
         if: {text: [could not build initial data model]}
     steps:

@@ -115,7 +115,7 @@ signatures:
         if: {text: [client didn't provide a certificate]}
       - cause: This node rejected the client's certificate.
         if: {text: [unknown authority, certificate has expired]}
-      - cause: This process stalled and its clients timed out, if many handshakes fail together.
+      - cause: The client had already closed the connection when this node responded.
         if: {text: [broken pipe]}
     remedy: >-
       Group the messages by `remote`. Investigate only repeated failures or those from a known controller, router or

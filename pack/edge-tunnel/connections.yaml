@@ -360,7 +360,7 @@ signatures:
       - cause: The path to the edge router is slow, which also produces `write delay` messages.
       - cause: A UDP application is sending faster than the network allows.
       - id: slow-reader
-        cause: A local application is reading too slowly, and its connection may be closed.
+        cause: The queue of data for a local application was full, so its connection may be closed.
         check: run `ziti-edge-tunnel ip_dump`.
         if: {text: [sndqueuelen limit reached]}
     steps:

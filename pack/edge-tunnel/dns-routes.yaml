@@ -20,7 +20,7 @@ signatures:
         cause: It could not open /dev/net/tun.
         check: run `ls -l /dev/net/tun` where the tunneler runs.
         if: {text: [open /dev/net/tun]}
-      - cause: The tunneler was started without root or `NET_ADMIN`.
+      - cause: Creating the interface requires root or `NET_ADMIN`.
         check: run `id`.
         if: {text: [failed to open tun device, utun device, Operation not permitted]}
       - cause: The Wintun installation on Windows is incomplete or conflicts with another VPN client.

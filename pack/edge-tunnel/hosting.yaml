@@ -78,7 +78,7 @@ signatures:
     meaning: A request for the service's Bind session, details or edge routers failed, so the service may not be bound.
     resolved-meaning: A request for the service's Bind session, details or edge routers failed.
     causes:
-      - cause: Bind access was revoked, or the API session ended.
+      - cause: The controller did not accept the API session, or did not find the service or session for this identity.
         check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [NOT_FOUND, UNAUTHORIZED]}
       - id: no-edge-routers

@@ -131,7 +131,7 @@ signatures:
     meaning: The tunneler exited, and all of its connections dropped.
     causes:
       - cause: The tunneler hit a bug.
-      - cause: The tunneler failed an internal consistency check or ran out of memory.
+      - cause: The process aborted, as it does when an internal consistency check fails.
         check: run `free -m`.
         if: {text: [Aborted]}
     steps:
@@ -352,7 +352,7 @@ signatures:
       - cause: The JWT is used or expired, or its identity was deleted.
         check: run `ziti edge list enrollments`.
       - cause: The controller is not reachable yet, and a later retry will succeed.
-      - cause: An interrupted enrollment left an empty `.json` file with the same name.
+      - cause: A `.json` file with the same name already exists, and enrollment does not overwrite it.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
         if: {text: [File exists]}
     steps:

@@ -317,9 +317,10 @@ signatures:
       - Cannot connect to the Docker daemon at %s. Is the docker daemon running # docker
       - permission denied while trying to connect to the Docker daemon socket # docker
       - permission denied while trying to connect to the docker API # docker 28
-    meaning: The daemon is stopped or you lack permission to use it. The containers may still be running.
+    meaning: >-
+      The command never reached the Docker daemon, so it says nothing about the containers, which may still be running.
     causes:
-      - cause: Your user is not in the `docker` group.
+      - cause: Your user was denied access to the daemon's socket, which normally requires root or the `docker` group.
         check: run `id`.
         if: {text: [permission denied]}
       - cause: The Docker service is stopped.
@@ -469,7 +470,7 @@ signatures:
         if: {not-text: [initializing the controller]}
       - cause: A partially initialized volume remains from an earlier attempt.
         check: run `docker volume ls`.
-      - cause: The router is not enrolled, or its advertised address is unreachable.
+      - cause: The router did not come online before the timeout.
         if: {text: [timed out waiting]}
       - id: on-host
         cause: '`ziti controller edge init` failed.'

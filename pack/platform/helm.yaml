@@ -127,7 +127,7 @@ signatures:
         check: run `echo $KUBECONFIG; ls ~/.kube/config`.
         if: {text: ['localhost:8080']}
       - id: controller-down
-        cause: The controller is down or listening on a different address; `localhost` may resolve to `::1`.
+        cause: Port 1280 is the default for the controller's API, and nothing accepted the connection at that address.
         check: run `sudo ss -ltnp 'sport = :1280'`.
         if: {text: [':1280']}
       - cause: The Kubernetes cluster or the controller is down, or requires a VPN.

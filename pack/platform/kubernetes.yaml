@@ -344,7 +344,7 @@ signatures:
       - 'The node was low on resource: %s' # kubernetes 1.31 eviction/helpers.go:46
     meaning: The node ran short of disk space or memory. Kubernetes recreates the pod, possibly on another node.
     causes:
-      - cause: Logs or images have filled the node's disk.
+      - cause: The shortage was of ephemeral storage, which holds logs, images and the files that containers write.
         check: run `kubectl describe node <node>`.
         if: {text: [ephemeral-storage]}
       - cause: The node's pods use more memory than it has.
@@ -374,7 +374,7 @@ signatures:
         check: run `kubectl top pod` and `kubectl top node`.
       - cause: The process hung.
         check: read its log before the restart.
-      - cause: The router has not enrolled yet or has exited.
+      - cause: The probe found no running `ziti` process with an IPC agent in the container.
         check: run `kubectl -n <namespace> logs <pod> --previous`.
         if: {text: [no processes found]}
       - cause: The probe's command did not finish within `timeoutSeconds`.

@@ -146,7 +146,9 @@ signatures:
       a plain directory. The service did not start, and its data is intact.
     causes:
       - id: file-exists
-        cause: A downgrade from 2.x to 1.x conflicts with the MIGRATED.txt directory left in /var/lib/private.
+        cause: >-
+          A directory already exists where systemd needs to create or move one, as happens after a downgrade from 2.x to
+          1.x.
         check: run `sudo ls -la /var/lib/private/ziti-controller`.
         if: {text: [File exists]}
       - id: mount-point

@@ -352,11 +352,11 @@ signatures:
     harmless-note: A few failed attempts are expected during every controller restart.
     meaning: The message shows the number of attempts since the disconnect and the latest dial error.
     causes:
-      - cause: The controller is not running or has not finished starting.
+      - cause: Nothing accepted connections at the controller's address.
         if: {text: [connection refused], state: connect-fails}
-      - cause: The controller was shutting down.
+      - cause: The controller or a device on the path reset the connection.
         if: {text: [reset by peer]}
-      - cause: A network failure or firewall is blocking the connection.
+      - cause: Nothing responded at the controller's address.
         if: {text: [i/o timeout, no route to host], state: connect-fails}
     remedy: If the attempt count keeps rising, check the controller and the network path to it.
     samples:
@@ -468,7 +468,7 @@ signatures:
         if: {text: [no such file or directory, permission denied], not-text: [unable to load identity]}
       - cause: Typical YAML mistakes are a tab, bad indentation and a missing quote.
         confirmed-by: ['yaml: line']
-      - cause: The router has not been enrolled, so its certificate files are missing.
+      - cause: A certificate or key file is missing, as it is until the router is enrolled.
         if: {text: [unable to load identity … no such file or directory]}
       - cause: A setting is missing or has an invalid value.
         check: '`error` names the setting.'

@@ -31,14 +31,17 @@ signatures:
     meaning: Without a control channel, the controller cannot route new circuits through this router.
     resolved-meaning: During the outage, the controller could not route new circuits through the router.
     causes:
-      - cause: Connection refused means that the controller is not running, or listens on a different port.
+      - cause: >-
+          Connection refused means that the address is reachable, but that nothing accepts connections on that port.
         if: {text: [connection refused], not-text: [lookup], state: connect-fails}
-      - cause: No response means that the controller's host is down, or that a firewall blocks the port.
+      - cause: >-
+          A reachable host with a stopped controller would refuse the connection, so the packets are not getting
+          through.
         if: {text: [i/o timeout, no route to host], not-text: [lookup], state: connect-fails}
       - id: eof
         cause: >-
-          The controller probably rejected the router because it is unknown or disabled, or because its certificate
-          has expired or differs from the enrolled one.
+          The connection was accepted and then closed, which is how a controller rejects a router that is unknown or
+          disabled, or whose certificate has expired or changed. Only the controller logs the reason.
         check: >-
           at the same time, the controller logs `connection handler error`, `unknown/unenrolled router`, `router
           fingerprint mismatch` or `router disabled`.
@@ -46,8 +49,7 @@ signatures:
       - cause: The controller's server certificate, or a CA in its chain, is past its expiry date.
         check: compare `current time` in the error with the real time.
         if: {text: [is after], state: tls-fails}
-      - cause: >-
-          The router's time is before the start date of the controller's certificate, so its clock is probably behind.
+      - cause: By the router's clock, the controller's certificate is not valid yet.
         check: compare `current time` in the error with the real time.
         if: {text: [is before], state: tls-fails}
       - cause: The router dials an address that the controller's server certificate does not list.

@@ -87,10 +87,12 @@ signatures:
         cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
         check: the hosting tunneler logs `dial failed` at the same time.
         if: {text: [dial tcp …]}
-      - cause: A hosting application built on the C SDK could not reach the backend server.
+      - cause: >-
+          The C SDK gives no reason, but a tunneler logs one, such as an unreachable backend server or a destination
+          that its host config does not allow.
         check: it logs `connect to … failed` at the same time.
         if: {text: [rejected by application]}
-      - cause: The hosting application just closed or restarted its listener.
+      - cause: The application had closed the connection, or the listener that the dial was meant for.
         check: the errors stop without intervention.
         if: {text: [invalid token, application closed connection]}
       - cause: The client and the hosting application disagree on end-to-end encryption.
@@ -276,7 +278,7 @@ signatures:
           compare the service's intercept.v1 with `allowedAddresses`, `allowedPortRanges` and `allowedProtocols`.
         if: {text: [is not in allowed]}
       - id: required-but-not
-        cause: The client dials through an SDK or proxy mode, so there is no intercepted address to forward.
+        cause: The client sent no destination to forward, as happens when it dials through an SDK or in proxy mode.
         check: host.v1 sets `forwardAddress` or `forwardPort`.
         if: {text: [required but not provided]}
     steps:

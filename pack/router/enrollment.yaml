@@ -18,7 +18,7 @@ signatures:
         cause: Enrollment tokens expire after 3 hours by default.
         if: {text: [token is expired]}
       - id: url-unreachable
-        cause: The controller URL in the token is unreachable because of an outage, a firewall or DNS.
+        cause: The router could not fetch a certificate from the controller URL in the token.
         if: {text: [could not retrieve token URL certificate]}
       - cause: >-
           The URL now points to a different server or a TLS-terminating proxy, or the controller's server key changed
@@ -320,15 +320,13 @@ signatures:
     retried: {}
     meaning: The entrypoint script does not enroll or start the router until the controller responds.
     causes:
-      - cause: >-
-          No address follows `https://`, so the variable for it is unset: `ziti.env` or `.env` is empty, missing or
-          not writable by the controller's container.
+      - cause: No address follows `https://`, so the variable for it, which comes from `ziti.env` or `.env`, is unset.
         check: inspect `/persistent/ziti.env` in the controller's container.
         if: {text: [waiting for], not-text: ['https://…:']}
       - cause: No hostname follows `https://`, so the variable for it is unset in `ziti.env` or `.env`.
         if: {text: ['https://:']}
       - id: https
-        cause: The controller's container is not running, or its hostname does not resolve in the router's container.
+        cause: The router's container has had no response from the logged address.
         check: run `docker compose ps` and `docker compose logs`.
         if: {text: ['https://…:'], not-text: ['https://:']}
     steps:

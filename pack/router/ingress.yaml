@@ -140,7 +140,7 @@ signatures:
         check: compare `ziti edge list posture-checks` with the client's MFA and process state.
         if: {text: [policy … failed due to … posture check …]}
       - id: not-found
-        cause: The identity or service was deleted, or the router data model is stale or empty.
+        cause: The identity or service is not in this router's copy of the data model.
         check: the same identity and service work through other routers.
         if: {text: [identity not found by id, service not found by id]}
     steps:
@@ -234,7 +234,7 @@ signatures:
         check: review the OIDC settings of the client's SDK.
         if: {text: [requires an OIDC API session]}
       - id: service-not-found
-        cause: The service name is mistyped, or the service was only just created.
+        cause: The router's copy of the data model has no service with that name.
         check: look for `serviceName` in `ziti edge list services 'limit none'`.
         if: {text: [service not found by name]}
       - id: no-service-header

@@ -59,7 +59,7 @@ signatures:
           A service edge router policy for the service, or an edge router policy for the router's identity, is
           missing.
       - id: invalid-service
-        cause: The router's Bind policy was removed.
+        cause: The service is not among those that the router's identity may bind.
         if: {text: [invalid service]}
     steps:
       - check: Check whether one of the router's policies for the service is missing.

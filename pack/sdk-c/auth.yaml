@@ -91,7 +91,7 @@ signatures:
     resolved-meaning: The identity had no API session, so none of its services were available.
     causes:
       - id: controller-down
-        cause: The controller is down or unreachable.
+        cause: The client got no usable response from the controller.
         check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
         if: {text: [ziti controller is not available]}
       - cause: The controller rejected the API session or the credentials.

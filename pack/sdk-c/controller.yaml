@@ -335,10 +335,12 @@ signatures:
         if: {text: [INVALID_ENROLL_METHOD]}
       - cause: The controller does not support the authentication method, usually because it is older than the client.
         if: {text: [INVALID_AUTH_METHOD]}
-      - cause: A proxy altered the request, or the client and controller versions are incompatible.
+      - cause: The controller did not accept the request's HTTP method or body.
         if: {text: [METHOD_NOT_ALLOWED, COULD_NOT_PARSE_BODY]}
       - id: invalid-field
-        cause: The identity no longer has permission to dial or bind the service.
+        cause: >-
+          The controller rejected a field of the request, as it does when an identity asks for a session that its
+          policies do not allow.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [INVALID_FIELD]}
       - id: enrollment-expired

@@ -30,7 +30,7 @@ signatures:
       - cause: The identity was not authenticated at the time.
         if: {text: [invalid state]}
       - id: ziti-edge-router
-        cause: The identity and the service have no online edge router in common.
+        cause: The client had no usable edge router for the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [ziti edge router is not available]}
       - id: failed-posture-check
@@ -209,7 +209,7 @@ signatures:
       - id: timeout-creating-routes
         cause: A router on the path did not respond in time.
         if: {text: [timeout creating routes]}
-      - cause: The hosting application had just disconnected, leaving a stale terminator.
+      - cause: 'The terminator was stale: its router no longer had a connection from the hosting application.'
         check: run `ziti edge list terminators 'service.name="<service>"'`.
         if: {text: [host for terminator address … not found]}
     steps:
@@ -286,7 +286,7 @@ signatures:
     retried: {subject: [service]}
     meaning: The edge router rejected the dial.
     causes:
-      - cause: The Dial policy was deleted or has not reached the router yet.
+      - cause: The router knows of no Dial policy that gives this identity access to the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [no policies provide access]}
       - id: policies-failed
@@ -556,10 +556,10 @@ signatures:
         check: run `ziti edge list posture-checks`.
         if: {text: [INVALID_POSTURE]}
       - id: unauthorized
-        cause: The API session expired, and the client will re-authenticate shortly.
+        cause: The controller no longer accepted the API session, which makes the client re-authenticate.
         if: {text: [UNAUTHORIZED]}
       - id: not-found
-        cause: The service was deleted or removed from the Dial policy.
+        cause: The service is not among those that this identity may dial.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - id: controller-unavailable

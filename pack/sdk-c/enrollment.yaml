@@ -92,7 +92,7 @@ signatures:
     capture: [controller, code]
     meaning: The client did not receive an identity.
     causes:
-      - cause: The token was already used or replaced, or the identity was deleted.
+      - cause: The controller has no pending enrollment for this token, which can be used only once.
         check: run `ziti edge list enrollments`.
         if: {text: [INVALID_ENROLLMENT_TOKEN, JWT not accepted by controller]}
       - cause: The enrollment token has expired.
@@ -103,7 +103,7 @@ signatures:
         check: run `ziti edge list authenticators`.
         if: {text: [CERT_IN_USE]}
       - id: cert-failed-validation
-        cause: The certificate's CA is not registered with the controller or is not verified.
+        cause: The controller could not validate the client's certificate against a registered CA.
         check: run `ziti edge list cas`.
         if: {text: [CERT_FAILED_VALIDATION]}
       - id: certificate-failed-validation

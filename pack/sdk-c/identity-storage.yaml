@@ -336,7 +336,9 @@ signatures:
       - 'failed to init identity context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
     meaning: The client was given a URL instead of an enrollment token, and could not obtain an identity from it.
     causes:
-      - cause: The URL is unreachable, or the host does not trust its certificate.
+      - cause: >-
+          The client could not fetch the network's enrollment data, which requires a reachable URL and a certificate
+          that the host trusts.
         check: run `curl https://<host>:<port>/edge/client/v1/version`.
         if: {text: [failed to fetch, failed to bootstrap]}
       - id: authentication-failed

@@ -100,7 +100,9 @@ signatures:
         check: the discovery URL returns 200 at the listener's `address` in the `web` section.
         if: {text: [404]}
       - id: status-400
-        cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
+        cause: >-
+          The controller rejected the request as invalid, as it does if the redirect URL is missing from the
+          `redirectURIs` of `edge-oidc`.
         check: review the controller's `web` section.
         if: {text: [status 400]}
       - {id: no-server-error, if: {text: ['404', dial tcp, x509]}}
@@ -158,7 +160,7 @@ signatures:
         check: read the controller's log at that time.
       - cause: The API session expired while the host was asleep.
         check: the preceding timestamps show a gap.
-      - cause: The service was deleted, or access to it was revoked.
+      - cause: The request that failed was for one service's session.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [failed to refresh session for …]}
     steps:
@@ -346,7 +348,7 @@ signatures:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         confirmed-by: [404, NOT_FOUND]
-      - cause: The API session expired, and the client is re-authenticating.
+      - cause: The controller no longer accepted the API session, which makes the client re-authenticate.
         if: {text: [401, UNAUTHORIZED]}
       - cause: The policies give the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.

@@ -156,8 +156,8 @@ signatures:
       - {start: 1m}
     retried: {}
     meaning: >-
-      The dial failed because no allowed edge router is online, the client could not list the routers, or none
-      connected before the dial timeout, 5 seconds by default.
+      A dial needs a connection to an edge router that both the identity and the service may use. The client had none,
+      so the request never reached the service.
     causes:
       - cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
@@ -165,8 +165,11 @@ signatures:
       - id: list-failed
         cause: The request to the controller for the service's routers failed with the error in the message.
         if: {text: [refresh errored, unable to list edge routers], not-text: [NO_EDGE_ROUTERS_AVAILABLE]}
-      - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
+      - cause: A firewall, a proxy or a wrong advertised address keeps the client from reaching the routers.
         check: run `nc -vz <router-address> <port>` with an address from `ziti edge list edge-routers -j`.
+        if: {text: [connected in time], state: connect-fails}
+      - cause: The routers are stopped or overloaded.
+        check: look at the Online column in `ziti edge list edge-routers 'limit none'`.
         if: {text: [connected in time], state: connect-fails}
       - cause: The client does not trust the router's certificate, or the router rejects its API session.
         check: read the preceding errors that have a `router` field.

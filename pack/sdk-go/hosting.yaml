@@ -230,7 +230,7 @@ signatures:
         check: run `ziti edge list service terminators <service>`.
         if: {not-text: [Failed to establish connection, crypto session, already in use, failed to start, child connection]}
       - id: failed-establish-connection
-        cause: The application failed the dial, usually because it could not connect to the backend server.
+        cause: The application itself failed the dial, as a tunneler does when it cannot connect to the backend server.
         check: look for `dial failed` nearby.
         if: {text: [Failed to establish connection]}
     steps:

@@ -45,7 +45,7 @@ signatures:
     meaning: Enrollment stopped before the token was used.
     causes:
       - id: not-supported
-        cause: The client does not support this enrollment method and may be older than the controller.
+        cause: The client does not support the token's enrollment method.
         check: run `ziti version`.
         if: {text: [is not supported]}
       - id: not-valid-url
@@ -204,7 +204,7 @@ signatures:
       - cause: The controller or router was temporarily unreachable.
         check: look for connection errors nearby.
       - id: totp-token
-        cause: The MFA code was wrong, expired or never entered.
+        cause: The client could not obtain a TOTP token, which requires a valid MFA code.
         check: look at the application's MFA prompt.
         if: {text: [totp token]}
     steps:
@@ -237,7 +237,7 @@ signatures:
         cause: On Windows, the executable's signature could not be parsed.
         if: {text: [could not read process signatures]}
       - id: total-processes-found
-        cause: The client cannot see any processes because it runs in a container or /proc is hidden.
+        cause: The process list was empty, as it can be in a container or when /proc is hidden.
         check: run `ps aux` as the same user.
         if: {text: [total processes found was zero]}
     steps:
@@ -412,7 +412,7 @@ signatures:
     meaning: The client could not parse the token's controller URL or get the CA bundle from it, so enrollment may fail.
     causes:
       - id: certificates
-        cause: The controller is unreachable, or a proxy or another server responded instead.
+        cause: The client got no usable certificates from the controller's address.
         check: run `curl -k https://CONTROLLER/.well-known/est/cacerts`.
         if: {text: [certificates]}
       - cause: The token's issuer is not a valid URL, because the controller's `edge.api.address` is invalid.

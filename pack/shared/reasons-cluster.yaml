@@ -314,7 +314,9 @@ reasons:
     causes:
       - cause: An operator or the service manager stopped the process.
         check: look for shutdown messages nearby.
-      - cause: The controller was removed from the cluster while it was the leader, which stops only Raft.
+      - cause: >-
+          Raft had already stopped, as it does when the controller shuts down or is removed from the cluster while it is
+          the leader.
         check: it logged `removed ourself, shutting down`.
         if: {text: [raft is already shutdown]}
 

@@ -624,7 +624,7 @@ reasons:
         check: run `sudo ss -ltnp`, or `netstat -ano` on Windows.
       - cause: Two listeners in the configuration use the same port.
         check: search the configuration for the port number.
-      - cause: On port 53, systemd-resolved or another DNS server is already listening.
+      - cause: Port 53 is the DNS port, which a local resolver such as systemd-resolved or dnsmasq also binds.
         check: run `sudo ss -lunp "sport = :53"`.
         if: {text: [':53: bind'], only-for: [linux]}
     steps:

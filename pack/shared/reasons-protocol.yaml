@@ -42,7 +42,7 @@ reasons:
     causes:
       - cause: The channel closed before the new underlay could join it; the dialer reconnects automatically.
         confirmed-by: [channel is closed, incorrect group secret]
-      - cause: The two versions are too far apart.
+      - cause: The two ends have no channel protocol version in common.
         check: compare the versions at both ends.
         if: {text: [channel version]}
       - cause: The peer rejected the connection for a reason that only it logs.
@@ -352,7 +352,7 @@ reasons:
         check: read its output after the exit status or in the preceding line.
       - cause: The command is incompatible with this system.
         check: run it manually.
-      - cause: The command was killed, usually because it timed out or the system ran out of memory.
+      - cause: The command was killed with SIGKILL before it finished.
         check: run `sudo journalctl -k | grep -i oom`.
         if: {text: ['signal: killed']}
     steps:
@@ -372,7 +372,7 @@ reasons:
       - invalid character '%s' in
     meaning: A file or response could not be parsed as JSON.
     causes:
-      - cause: A proxy, captive portal or the wrong server returned an HTML page.
+      - cause: The parser found `<`, so it was given HTML or XML, such as a proxy's error page.
         check: run `curl -i` on the same URL.
         if: {text: ["'<'"]}
       - cause: The file or response is empty or truncated.

@@ -426,7 +426,7 @@ reasons:
       - cause: A network buffer or table was full, as when traffic exceeds what an interface or tun device can queue.
         check: the errors come in bursts.
         if: {text: [buffer space]}
-      - cause: On Windows, the ephemeral ports are exhausted.
+      - cause: Windows also reports this error when its ephemeral ports are exhausted.
         check: run `netstat -ano | find /c "TCP"`.
         if: {text: [connectex], only-for: [windows]}
       - cause: The user or container has reached its process limit.

@@ -23,18 +23,18 @@ signatures:
         cause: The service has no terminators.
         check: run `ziti edge list terminators 'service.name="<service>"'`.
         if: {text: ['dial failed: service … has no terminators']}
-      - cause: The hosting application cannot reach the backend server; its log gives the reason.
+      - cause: The dial reached the hosting application, which rejected it and logs the reason.
         if: {text: ['dial failed: exceeded maximum … retries creating circuit … rejected by application']}
       - id: no-edge-routers
-        cause: None of the identity's edge routers is reachable.
+        cause: None of the identity's edge routers connected before the dial timed out.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [no edge routers connected in time]}
       - id: service-not-found
-        cause: The identity has no Dial policy for the service.
+        cause: The service is not in the identity's list, which has only those that a service policy gives it.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [service '…' not found]}
       - id: no-controller-available
-        cause: The router has not connected to any controller since startup.
+        cause: The router had no usable control channel on which to request a circuit.
         check: look for control channel errors in the router's log.
         if: {text: ['no controller available, cannot create circuit']}
       - cause: The controller did not respond to the router in time.
@@ -111,7 +111,7 @@ signatures:
         check: run `grep 'open files' /proc/PID/limits`.
         if: {text: [too many open files]}
       - id: use-closed-network
-        cause: The service was removed or changed.
+        cause: The tunneler had closed the listener itself, as it does when a service is removed or changed.
         check: '`stopping UDP read loop` precedes the error.'
         if: {text: [use of closed network connection]}
       - id: original-destination
@@ -318,7 +318,7 @@ signatures:
     causes:
       - cause: The address had already been removed.
         if: {text: [cannot assign requested address]}
-      - cause: A firewall reload or a second tunneler flushed the NF-INTERCEPT chain.
+      - cause: The rule was already missing from the NF-INTERCEPT chain, as it is after a firewall reload.
         check: run `sudo iptables -t mangle -S NF-INTERCEPT`.
         if: {text: ['does a matching rule exist in that chain?']}
     steps:

@@ -191,7 +191,7 @@ signatures:
     capture: [service, error]
     meaning: The tunneler does not retry until the service changes or the tunneler restarts.
     causes:
-      - cause: Bind permission had just been revoked.
+      - cause: The service was no longer in the identity's list when the tunneler tried to bind it.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
         if: {text: [service '…' not found]}
       - cause: The API session was lost, or authentication failed.
@@ -351,7 +351,7 @@ signatures:
     meaning: A dial reached this tunneler, but the connection to the backend server did not complete.
     resolved-meaning: Dials reached this tunneler, but the connections to the backend server did not complete.
     causes:
-      - cause: The backend server is down, firewalled or at a different address.
+      - cause: The fault is between this host and the server's address, and not in the overlay.
         check: run `nc -vz <address> <port>` from the tunneler's host.
         if: {text: [connection refused, i/o timeout, no such host]}
       - cause: The intercept config covers more than the host config allows.
@@ -362,7 +362,7 @@ signatures:
         check: run `ziti edge list service configs <service> -j`.
         if: {text: [required but not provided]}
       - id: bind-cannot-assign
-        cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
+        cause: The client's `sourceIp` is not a local address. The tunneler adds only those in `allowedSourceAddresses`.
         check: run `ziti edge list service configs <service> -j`.
         if: {text: ['bind: cannot assign requested address']}
       - {id: not-in-allowed, if: {text: [is not in allowed, cannot assign requested address]}}

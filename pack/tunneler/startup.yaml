@@ -19,7 +19,7 @@ signatures:
         check: run `sudo ss -lunp 'sport = :53'`.
         if: {text: [address already in use]}
       - id: permission-denied
-        cause: The tunneler is not running as root.
+        cause: The operating system denied the operation, which needs root or the equivalent capabilities.
         check: run `id`.
         if: {text: [permission denied, operation not permitted]}
       - {id: resolver-configuration, if: {text: [resolver configuration, upstream, unanswerable]}}

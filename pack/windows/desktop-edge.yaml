@@ -428,7 +428,7 @@ signatures:
       Exclusion routes keep controller and router traffic out of the tunnel, so this matters only if a service
       intercepts that address. Ignore the misleading `The operation completed successfully`.
     causes:
-      - cause: The route no longer exists because the network changed or another VPN took the default route.
+      - cause: Error 1168 means that the route no longer existed.
         check: run `route print`.
         if: {text: [1168]}
     steps:

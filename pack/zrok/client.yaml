@@ -312,11 +312,13 @@ signatures:
         if: {text: ['[422]', 422 unprocessable]}
       - id: unauthorized
         cause: >-
-          The environment was deleted in the web console, the account token is wrong or an account limit was reached.
+          Status 401 means that it did not accept the account token or the environment, or that the account has reached
+          a limit.
         check: run `zrok2 overview`.
         if: {text: ['[401]', Unauthorized]}
       - id: access-unauthorized
-        cause: The share is closed, and this account has no access grant.
+        cause: >-
+          This account or environment is not authorized to access the share. A closed share requires an access grant.
         check: ask the share's owner.
         if: {text: [accessUnauthorized]}
       - id: name-conflict
