@@ -248,7 +248,9 @@ signatures:
     operation: authenticate
     texts:
       - username and password fields are required # controller/model/authenticator_mod_updb.go
-    meaning: The client requested password authentication without both fields.
+    meaning: >-
+      Password authentication needs both fields, so the controller rejected the request without checking any
+      credentials.
     causes:
       - cause: Before 1.1.14, `ziti edge login --token` also attempts password authentication (openziti/ziti#2207).
         check: run `ziti version`.
@@ -312,7 +314,9 @@ signatures:
       - no identities found in CLI config. Please log in using 'ziti edge login' command # ziti/util/identities.go, from 1.1.15
       - no identity '%s' found in cli config %s # ziti/util/identities.go, in older versions
       - no identity '%s' found in CLI config %s. You can select an existing identity using 'ziti edge use <identity_name>' # ziti/util/identities.go, from 1.1.15
-    meaning: The current user has no matching saved login on this host.
+    meaning: >-
+      The CLI saves logins for each user and host, and the current user has no matching one here. The command sent
+      nothing to the controller.
     causes:
       - cause: The user has not logged in yet or has logged out.
       - cause: Logins are saved per user, and the command ran as a different user, with sudo or in a container.

@@ -116,7 +116,7 @@ signatures:
       - 'cannot locate signer: %s' # ziti/cmd/pki/pki_create_server.go
     capture:
       searchedRoot: {field: msg, regex: 'failed reading (?:CA [a-z ]+ from file )?(\S+)/[^/\s]+/(?:keys|certs)/'}
-    meaning: The CA's key and certificate could not be loaded from its directory under the PKI root. Nothing was created.
+    meaning: Signing needs the CA's key and certificate from its directory under the PKI root, so nothing was created.
     causes:
       - cause: The CA's files are not where `--pki-root` and `--ca-name` point.
         check: look at the path at the end of the error.

@@ -16,7 +16,7 @@ signatures:
       - 'Post "%s/edge/client/v1/%s": %s'
       - 'Post "%s/edge/management/v1/%s": %s'
       - 'Get "%s/.well-known/est/cacerts": %s'
-    meaning: The client got no response from the controller.
+    meaning: The connection failed before the controller's API could respond.
     causes:
       - cause: The controller is down, or the address or port is wrong.
         check: test the address in the error with `nc -vz -w 5`.

@@ -12,8 +12,8 @@ signatures:
       - could not determine edge-router membership for connecting router, treating as non-edge # controller/env/broker.go, from 2.1.0-pre2
     capture: [routerId, routerName]
     meaning: >-
-      The controller could not determine whether this is an edge router, so it sends no policies or services. Clients
-      cannot connect through the router.
+      The controller could not determine whether this is an edge router, so it sent no policies or services. Clients
+      cannot connect through a router that lacks them.
     causes:
       - cause: The database was closed for a snapshot restore or shutdown.
         check: look for restart or snapshot messages within the same few seconds.

@@ -19,7 +19,9 @@ signatures:
     capture: [changeContext]
     harmless-note: This is expected on a public API when the source address is not one of your devices.
     retried: {limit: 10m}
-    meaning: The certificate does not chain to any CA that is verified and enabled for authentication.
+    meaning: >-
+      The certificate does not chain to any CA that is verified and enabled for authentication, so the client got no API
+      session.
     causes:
       - cause: The identity file is for a different network, or the controller was reinstalled after enrollment.
         check: "`openssl x509 -in cert.pem -noout -issuer` does not show one of this controller's CAs."

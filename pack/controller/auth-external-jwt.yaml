@@ -128,7 +128,8 @@ signatures:
       - {when: {error: token is expired}}
       - {when: {error: token is malformed}}
     retried: {}
-    meaning: The controller rejected the token issued by the identity provider.
+    meaning: >-
+      The client presented a token from an identity provider, but the controller rejected it and issued no API session.
     causes:
       - id: no-identity
         cause: No identity has the user's external ID.

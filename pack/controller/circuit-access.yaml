@@ -173,7 +173,9 @@ signatures:
       operation: operation
       error: error
       router-name: router
-    meaning: The controller rejects the router's built-in tunneler.
+    meaning: >-
+      The controller rejected the router's built-in tunneler, which cannot intercept or host services without that
+      setting.
     causes:
       - cause: The router has a `tunnel` binding, but `--tunneler-enabled` was never set or has been turned off.
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.

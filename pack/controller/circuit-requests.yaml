@@ -85,7 +85,9 @@ signatures:
       instance-id: {field: text, regex: 'has no terminators for instanceId ([\w.@-]+)'}
     harmless-note: This is expected while the requested host restarts.
     retried: {subject: [error]}
-    meaning: The service is hosted, but not under the instance ID that the client dialed ({instance-id|none}).
+    meaning: >-
+      The service is hosted, but not under the instance ID that the client dialed ({instance-id|none}). Such a dial
+      never falls back to another terminator.
     resolved-meaning: The service was hosted, but not under the instance ID that the client dialed ({instance-id|none}).
     causes:
       - cause: >-
@@ -307,8 +309,8 @@ signatures:
     harmless-note: This is expected for a few seconds after a service or policy change.
     retried: {subject: [serviceId, token]}
     meaning: >-
-      The controller found no such service for this request. The service does not exist or, for connect-v2 dials and
-      router tunneler binds, the identity lacks access to it.
+      The controller returns this error for a service that does not exist. For connect-v2 dials and router tunneler
+      binds, it also does if the identity lacks access.
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
         check: look for the service in `ziti edge list services 'limit none'`.

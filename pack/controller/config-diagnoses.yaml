@@ -10,7 +10,9 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} could not load its configuration and did not start ({bad.error}).'
-    cause: The file has a YAML syntax error, or a missing or invalid value.
+    cause: >-
+      A controller exits on a YAML syntax error or a missing or invalid value, so restarting does not help until the
+      file is corrected.
     resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}

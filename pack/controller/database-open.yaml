@@ -278,7 +278,7 @@ diagnoses:
     headline: "{node}'s database is corrupt"
     kind: fault
     severity: critical
-    summary: '{node} cannot use its database because the file has corrupt pages.'
+    summary: '{node} found corrupt pages in its database file. The damage is on disk, so a restart does not repair it.'
     causes:
       - {id: clustered, if: {text: [ctrl-ha.db, raft.db, error starting raft]}}
       - {id: standalone, if: {text: [unable to open controller database], not-text: [ctrl-ha.db, raft.db]}}

@@ -228,8 +228,8 @@ signatures:
       suffrage: {shared: suffrage}
       why: [{field: error, regex: 'dial \w+ \S+: (connect: )?i/o timeout|connection timed out', text: timeout}, {field: msg, regex: 'dial \w+ \S+: (connect: )?i/o timeout|connection timed out', text: timeout}, {text: silent}]
     meaning: >-
-      The peer neither accepted nor refused the request in time. Either the network is dropping packets or the peer
-      has stalled.
+      The peer neither accepted nor refused the request in time, which means that packets were dropped or that the peer
+      stalled.
     causes:
       - >-
         A firewall or network fault is dropping traffic, if only some pairs of controllers fail and the peer keeps

@@ -194,8 +194,8 @@ signatures:
     capture: [storedAddr, configuredAddr, error]
     retried: {limit: 5m}
     meaning: >-
-      The controller has a new advertise address, but the leader has not stored it. The other members dial the old
-      address until a retry succeeds.
+      The leader did not store the controller's new advertise address. Members dial the stored address, so they use the
+      new one only after a retry succeeds.
     causes:
       - cause: The leader runs a version that cannot update addresses.
         check: the request times out, and the leader logs nothing about it.
@@ -390,7 +390,7 @@ signatures:
     harmless:
       - {start: 10m}
     retried: {limit: 10m}
-    meaning: A router connected or requested the controller list, but this clustered controller has no members yet.
+    meaning: A router connected or requested the controller list before this clustered controller had any members.
     causes:
       - cause: The controller has not been initialized or added to a cluster.
         check: run `ziti agent cluster list`.

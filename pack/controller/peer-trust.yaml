@@ -99,8 +99,8 @@ signatures:
       - {error: certificate has expired or is not yet valid}
     capture: [error]
     meaning: >-
-      The peer's certificate does not chain to the cluster's CA, so the connection was closed. The peer cannot
-      replicate or join.
+      The peer's certificate did not chain to the cluster's CA, so the connection was closed. A peer cannot replicate or
+      join with such a certificate.
     causes:
       - cause: The peer presents its certificate without the intermediate CA.
         check: '`grep -c BEGIN` on its `identity.cert` file prints 1, although an intermediate issued it.'

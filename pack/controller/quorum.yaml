@@ -46,7 +46,7 @@ signatures:
     harmless:
       - {after: [raft-removed-self], within: 1m} # until the former leader is stopped
     meaning: >-
-      This controller cannot commit or forward the change. In 1.3.0 and later, API clients receive HTTP 503
+      Without a leader, a controller cannot commit or forward a change. In 1.3.0 and later, API clients receive HTTP 503
       `CLUSTER_NO_LEADER`. Reads do not need a leader.
     causes:
       - An election is in progress, in which case a controller logs `election won` within seconds.
@@ -161,8 +161,8 @@ signatures:
       - {msg: "failed to contact quorum of nodes, stepping down"}
     effect: stepped-down
     meaning: >-
-      The leader could not contact a majority of voters within its lease timeout. Writes fail until a new leader is
-      elected.
+      The leader could not contact a majority of voters within its lease timeout. Writes fail while a cluster has no
+      leader.
     causes:
       - Most voters are down or unreachable, in which case no election succeeds afterward.
       - Only this controller is partitioned, in which case another soon logs `election won`.

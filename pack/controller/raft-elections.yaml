@@ -397,10 +397,10 @@ signatures:
       The candidate could not reach the voter in `target`. An EOF or msgpack error means only that no valid response
       arrived in time.
     causes:
-      - cause: The voter is down.
+      - cause: Nothing accepts connections at the voter's address, as when it is stopped.
         confirmed-by: [connection refused]
         if: {state: connect-fails}
-      - cause: A network fault or firewall is blocking the connection.
+      - cause: Traffic does not get through to the voter, as with a firewall, a network fault or a host that is off.
         confirmed-by: [i/o timeout, no route to host]
         if: {state: connect-fails}
       - cause: The controllers do not trust each other's certificates.

@@ -215,7 +215,7 @@ signatures:
       The follower at `peer` is unreachable for the reason in `error`. A single down member can generate thousands of
       these messages.
     causes:
-      - cause: The follower is down.
+      - cause: Nothing accepts connections at the follower's address, as when it is stopped.
         confirmed-by: [connection refused]
         if: {state: connect-fails}
       - cause: The network or a firewall is dropping traffic, or the follower's host has stalled.

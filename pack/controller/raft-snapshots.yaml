@@ -34,9 +34,9 @@ signatures:
     capture:
       address: {shared: address}
       error: error
-    meaning: The follower stays behind until a transfer succeeds.
+    meaning: A follower that needs a snapshot cannot catch up without a successful transfer.
     causes:
-      - cause: The follower is down.
+      - cause: Nothing accepts connections at the follower's address, as when it is stopped.
         confirmed-by: [connection refused]
         if: {state: connect-fails}
       - cause: >-
@@ -48,7 +48,7 @@ signatures:
       - id: crc-mismatch
         cause: The leader's own snapshot is corrupt or missing.
         if: {text: [CRC mismatch, no snapshots found]}
-      - cause: The snapshot is too large for the network, or the follower has stalled.
+      - cause: The transfer timed out, as it does if the snapshot is too large for the network or the follower stalls.
         confirmed-by: [timeout]
     steps:
       - repair: Transfer leadership to another voter, which sends its own snapshot.

@@ -159,7 +159,7 @@ signatures:
       The record of router {router|in the error} had no certificate fingerprint, so the router could not connect until
       it had enrolled.
     causes:
-      - cause: The JWT from `ziti edge re-enroll edge-router` has not been used.
+      - cause: The JWT that was issued when the router was created or re-enrolled has not been used.
         check: >-
           `ziti edge list edge-routers 'limit none' -j` shows its `isVerified` as false and an `enrollmentExpiresAt`
           time.

@@ -18,7 +18,7 @@ signatures:
     capture: [routerName, routerId, routerChannelIsOpen]
     harmless-note: One occurrence per reconnect is expected.
     retried: {subject: [routerId]}
-    meaning: The controller does not advertise the router to clients until the exchange succeeds.
+    meaning: A controller advertises a router to clients only after this exchange succeeds.
     causes:
       - cause: The router restarted or lost its connection.
         check: 'it reconnects within seconds, followed by `exiting synchronization, final status: SYNC_DONE`.'
@@ -157,8 +157,8 @@ signatures:
       - {when: {text: not found}}
     retried: {subject: [routerId]}
     meaning: >-
-      The router has not received some or all API sessions and rejects those clients until they re-authenticate. OIDC
-      clients are unaffected.
+      The router missed some or all API sessions. A router rejects a client whose API session it does not know, unless
+      the client uses OIDC.
     causes:
       - cause: The router disconnected during the sync.
         confirmed-by: [channel is closed]

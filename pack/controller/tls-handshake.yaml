@@ -196,8 +196,10 @@ diagnoses:
     kind: fault
     severity: error
     retried: {}
-    summary: Clients repeatedly abort the TLS handshake after receiving {node}'s certificate.
-    cause: It may be expired, issued by a different CA or missing a SAN. Only the clients' logs show which.
+    summary: Clients repeatedly aborted the TLS handshake after receiving {node}'s certificate.
+    cause: >-
+      A client does that if a certificate has expired, is from a different CA or is missing a SAN. Only the clients'
+      logs show which.
     remedy:
       - check: Check the certificate's SANs, validity dates and issuer.
         command: |-

@@ -19,8 +19,8 @@ signatures:
       This is expected during a rolling upgrade if `cluster back at uniform version, exiting read-only mode` follows
       within an hour.
     meaning: >-
-      The named peer runs a different version from this controller. All writes are rejected, including new
-      terminators, until the versions match.
+      The named peer connected with a different version from this controller's. While versions differ, all writes are
+      rejected, including new terminators.
     causes:
       - cause: An upgrade is in progress or skipped a controller.
         check: see the `Version` column of `ziti agent cluster list`.
@@ -257,7 +257,7 @@ diagnoses:
     resolved-headline: '{node} and {refusal.peer} ran incompatible OpenZiti versions'
     kind: fault
     severity: error
-    summary: '{node} and {refusal.peer} run versions with different Raft transports.'
+    summary: The versions of {node} and {refusal.peer} use different Raft transports.
     cause: Raft log entries cannot be replicated between them.
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.

@@ -170,8 +170,8 @@ signatures:
     harmless-note: A few are expected after sleep or a network change.
     retried: {noise: 30}
     meaning: >-
-      The likeliest cause of this error (ERR_ABRT) is a dial that got no response for about 40 seconds. The tunneler
-      also logs it after a failed write or an expired TCP keepalive.
+      The tunneler logs this error (ERR_ABRT) when a dial gets no response for about 40 seconds, and also after a failed
+      write or an expired TCP keepalive. The local application loses its connection.
     causes:
       - cause: The client is not connected to an edge router, or loses packets on the way to it.
         check: look for `{quote:edge-lost}` in this log.
@@ -317,7 +317,7 @@ signatures:
       - failed to allocate tcp pcb - TCP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
       - unable to allocate UDP pcb - UDP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c
     capture: [limit]
-    meaning: New intercepted connections are silently dropped until existing ones close.
+    meaning: At this limit, the tunneler silently drops new intercepted connections.
     causes:
       - cause: An application is leaking connections.
         check: run `ziti-edge-tunnel ip_dump`.
@@ -355,7 +355,7 @@ signatures:
     harmless-note: Short bursts that end with `{quote:buffers-free}` or `ziti_write un-stalled` are harmless.
     harmless:
       - {then: [client-buffers-free], within: 1m}
-    meaning: Packets are arriving faster than the tunneler can forward them.
+    meaning: Packets arrived faster than the tunneler could forward them.
     causes:
       - cause: The path to the edge router is slow, which also produces `write delay` messages.
       - cause: A UDP application is sending faster than the network allows.

@@ -18,7 +18,7 @@ signatures:
     capture: [service, reason]
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
-    meaning: Clients cannot reach the service through this tunneler.
+    meaning: Clients cannot reach a service through a tunneler that has not bound it.
     causes:
       - cause: The identity has no Bind access, or the service was deleted.
         check: run `ziti edge policy-advisor services -q`, and find the service.

@@ -79,7 +79,9 @@ signatures:
     harmless:
       - {stop: 1m}
     retried: {subject: [service], success: [story-service-hosted, story-service-intercepted], once: true}
-    meaning: The tunneler has stopped intercepting or hosting the service.
+    meaning: >-
+      The controller lists only the services that a policy gives to an identity. This one left the list, so the tunneler
+      has stopped intercepting or hosting it.
     resolved-meaning: The tunneler did not intercept or host the service until it regained access.
     causes:
       - cause: A policy or role attribute changed.

@@ -19,7 +19,7 @@ signatures:
       The desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to the tunneler. Service
       traffic does not use these sockets.
     causes:
-      - cause: An earlier run as root or another user left the directory behind.
+      - cause: The tunneler's user is not allowed to change the directory, as happens after an earlier run as root.
         check: run `ls -ld` on the path in the message.
         if: {not-text: [is not a directory]}
         confirmed-by: [Operation not permitted]
@@ -215,8 +215,8 @@ signatures:
       - {when: {msg: Restored old identity}}
       - {when: {msg: keeping existing file}}
     meaning: >-
-      The tunneler found its files in the previous installation's directory and tried to copy them back. An ERROR
-      means that an identity was not restored.
+      The tunneler found its files in the previous installation's directory and tried to copy them back. An identity
+      that cannot be copied is not loaded, so its services are unavailable.
     causes:
       - cause: A Windows feature update moved the service's profile.
         if: {not-text: [no such file or directory]}

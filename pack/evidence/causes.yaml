@@ -16,7 +16,9 @@ network:
         host-lost-bind-access, client-bind-no-edge-router, go-host-lost-permission, router-tunneler-may-not-host,
         tunnel-host-offer-failed]
       headline: 'Service {service} has no terminators: no Bind policy allows an identity to host it'
-      summary: The policy advisor lists no identity with Bind access to {service}.
+      summary: >-
+        The policy advisor lists no identity with Bind access to {service}. Without that access, a tunneler or
+        application cannot create a terminator, so dials have nowhere to go.
       steps:
         - repair: Create a Bind policy for the identity that should host {service}.
           command: |-
@@ -32,8 +34,8 @@ network:
       claim: no policy allows {names} to {verb} {service}
       headline: No {access} policy allows {names} to {verb} {service}
       summary: >-
-        The policy advisor shows no {access} access to {service} for {names}. The policy was deleted, or its roles no
-        longer match.
+        The policy advisor shows no {access} access to {service} for {names}. Access requires a {access} policy whose
+        roles match both the identity and the service.
       steps:
         - repair: Unless the access was revoked on purpose, create a {access} policy.
           command: ziti edge create service-policy {service}-{verb} {access} --identity-roles {roles} --service-roles @{service}
@@ -95,7 +97,9 @@ network:
     - id: allowed-routers-offline
       claim: the edge routers of {names|the identity} are offline
       headline: All edge routers that {names|the identity} can use for {service|the service} are offline
-      summary: None of them is connected to the controller.
+      summary: >-
+        The policies allow these routers, but none of them is connected to the controller. An identity needs an online
+        edge router to dial or host a service.
       steps:
         - check: Find the offline routers of {service|the service}.
           command: ziti edge list service edge-routers {service|the service} 'limit none'
@@ -144,8 +148,9 @@ network:
       claim: only one side of {service} uses instance IDs
       headline: The clients and hosts of {service} disagree on whether to use instance IDs
       summary: >-
-        Clients dial {instance|no instance ID}, and the terminators of {service} have {names|none}. Usually
-        `dialOptions.identity` in the intercept config does not match `listenOptions` in the host config.
+        Clients dial {instance|no instance ID}, and the terminators of {service} have {names|none}. A dial uses only
+        terminators with the same ID, which tunnelers take from `dialOptions.identity` in the intercept config and
+        `listenOptions` in the host config.
       steps:
         - repair: Remove `dialOptions.identity` from the intercept config, or set `listenOptions.identity` to match it.
           command: ziti edge list service configs {service} -j
@@ -163,7 +168,8 @@ network:
       claim: '{service} still has no host with the instance ID {instance}'
       symptoms: [dial-instance-not-hosted, dial-no-terminator-for-instance] # the rules that capture instance-id
       headline: The host of {service} with the instance ID {instance} is not connected
-      summary: '{service} has terminators only for {names}.'
+      summary: >-
+        {service} has terminators only for {names}. A dial that names an instance ID never falls back to another.
       steps:
         - case: a tunneler or application should bind as {instance}
           repair: Start it.

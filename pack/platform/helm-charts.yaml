@@ -224,7 +224,8 @@ signatures:
         check: run `kubectl -n cert-manager get pods`.
       - cause: The cert-manager pods are not running.
         check: the pod list shows them pending or restarting.
-      - cause: A firewall blocks the control plane from reaching the nodes, as is common in private clusters.
+      - cause: >-
+          The control plane gets no response from the webhook, as when a private cluster's firewall blocks its port.
         confirmed-by: [context deadline exceeded, i/o timeout]
     steps:
       - repair: Wait for the deployments to become available.

@@ -141,7 +141,7 @@ signatures:
       - pod has unbound immediate PersistentVolumeClaims # kubernetes 1.31
       - no persistent volumes available for this claim and no storage class is set # kubernetes 1.31
     retried: {}
-    meaning: No volume has been provisioned for the claim, so the pod cannot be scheduled.
+    meaning: A pod cannot be scheduled before a volume is provisioned for its claim.
     causes:
       - cause: The cluster has no default storage class.
         check: '`kubectl get storageclass` lists none as `(default)`.'
@@ -225,7 +225,7 @@ signatures:
       - node(s) had volume node affinity conflict # kubernetes 1.31
       - node(s) didn't have free ports for the requested pod ports # kubernetes 1.31
     retried: {}
-    meaning: No node meets the pod's requirements, so it stays Pending.
+    meaning: A pod stays Pending while no node meets its requirements.
     causes:
       - cause: The nodes have insufficient memory or CPU.
         check: run `kubectl describe nodes | grep -A6 Allocated`.
@@ -500,7 +500,7 @@ signatures:
       - 'not ready: mgmt API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:185
     harmless-note: This is expected for the first minute after startup.
     retried: {}
-    meaning: The controller is still starting or failed to start.
+    meaning: The probe fails while the controller is starting, and after it has failed to start.
     causes:
       - cause: Its IPC agent is not listening.
         if: {text: [connection refused]}

@@ -445,7 +445,7 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{node} exited {loop.times} times, each time within minutes of its startup, and dropped its connections.'
-    cause: A process that is stopped in the normal way logs its shutdown.
+    cause: A normal stop leaves a message in the log, so these exits were not orderly.
     remedy:
       - investigate: Read the exit status in systemd or the container runtime.
         command: sudo journalctl -u 'ziti*' --grep 'Main process exited'
@@ -517,7 +517,9 @@ diagnoses:
     resolved-headline: '{nodes} exited without logging a shutdown and later restarted'
     kind: fault
     severity: warning
-    summary: '{nodes} stopped logging abruptly.'
+    summary: >-
+      {nodes} stopped logging abruptly. A normal stop or a panic leaves a message in the log, whereas SIGKILL, an OOM
+      kill and a host failure do not.
     remedy:
       - investigate: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot

@@ -14,8 +14,8 @@ signatures:
       - Failed with result 'start-limit-hit' # systemd 252
       - 'Active: failed (Result: start-limit-hit) since %s' # systemctl status
     meaning: >-
-      The service was started too often in a short time, so systemd has stopped restarting it. If the process failed,
-      its error is earlier in the log.
+      The service was started too often in a short time, so systemd stopped restarting it. If the process failed, its
+      error is earlier in the log.
     causes:
       - cause: A custom unit without `RestartSec` exceeded the limit of 5 starts in 10 seconds.
         check: run `systemctl show -p RestartUSec -p StartLimitBurst` on the unit.
@@ -200,13 +200,15 @@ signatures:
       - 'Active: activating (auto-restart) (Result: oom-kill) since %s' # systemctl status
       - 'Out of memory: Killed process %s(ziti' # Linux kernel
       - 'Memory cgroup out of memory: Killed process %s(ziti' # Linux kernel
-    meaning: Each kill drops all connections of the process.
+    meaning: >-
+      The kernel kills a process when its host or container runs out of memory. The process cannot log a shutdown, and
+      each kill drops all of its connections.
     resolved-meaning: Each kill dropped all connections of the process.
     causes:
       - cause: The host has too little memory, or another process is using it.
         check: run `ps -eo pid,rss,comm --sort=-rss | head`.
         if: {not-text: [Memory cgroup out of memory]}
-      - cause: The service's or container's memory limit is too low.
+      - cause: The service or container reached its own memory limit.
         check: run `systemctl show -p MemoryMax` on the unit.
         confirmed-by: [Memory cgroup out of memory]
       - cause: The process is leaking memory.

@@ -45,7 +45,7 @@ signatures:
       There was no alternate path for the circuit, or a router did not accept the new route. After `error rerouting
       circuit, removing`, or `error re-routing circuit` on attempt 1, the client must reconnect.
     causes:
-      - cause: The only link or transit router on the path went down.
+      - cause: No link or transit router is left between the circuit's routers.
         check: run `ziti fabric list links`.
         confirmed-by: [can't route from]
         if: {not-text: [smart route update]}

@@ -120,9 +120,10 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The controller rejects the router's client certificate, which has expired.
+    summary: >-
+      A router authenticates with its client certificate, so it cannot open a control channel once that has expired.
     resolved-summary: The router could not authenticate with its expired certificate.
-    cause: A router renews its certificate over the control channel, so it cannot renew an expired one.
+    cause: Renewal needs the control channel, so the router must be re-enrolled.
     remedy:
       - case: the clock is ahead of the real time
         repair: Correct the clock instead of re-enrolling.

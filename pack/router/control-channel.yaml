@@ -581,8 +581,8 @@ signatures:
       - {msg: panic during router data model event}
     capture: [error, backtrace]
     meaning: >-
-      A bug aborted one operation, such as a dial, terminator validation or a router data model update. The router is
-      still running, but that operation was lost.
+      A bug aborted one operation, such as a dial, terminator validation or a router data model update. The router kept
+      running, but that operation was lost.
     causes:
       - cause: The router has a bug.
         check: the `error` and `backtrace` fields show where it panicked.

@@ -26,8 +26,8 @@ signatures:
       `state` appear only during shutdown.
     retried: {noise: 5}
     meaning: >-
-      The router missed an update to services, identities or policies, or could not subscribe to updates. Until it
-      resyncs, its clients may not see new services or may keep access that was revoked.
+      The router missed an update to services, identities or policies, or could not subscribe to updates. While a router
+      is out of sync, its clients may not see new services or may keep access that was revoked.
     causes:
       - cause: A burst of changes filled the router's queue.
         check: a script or bulk update ran at that time.
@@ -81,10 +81,10 @@ signatures:
       - {when: {error: The system cannot find the file}}
     retried: {limit: 10m, once: true}
     meaning: >-
-      The router started with an empty data model. Clients cannot use this router until a controller sends it the full
+      The router started with an empty data model. A router serves clients only after a controller has sent it the full
       model.
     causes:
-      - cause: The file was truncated by a crash or a full disk.
+      - cause: The file is truncated or corrupt, as it can be after a crash or a full disk.
         check: check its size with `ls -l`.
         confirmed-by: [unexpected EOF, 'gzip: invalid header']
       - id: permission-denied
@@ -181,7 +181,7 @@ signatures:
     retried: {limit: 10m, success: [router-got-logins]}
     meaning: >-
       The controller's list of legacy API sessions did not arrive in full within 20 seconds, or used an unsupported
-      format. The router may reject clients with legacy API sessions until the sync completes.
+      format. Without that list, a router may reject clients with legacy API sessions.
     causes:
       - cause: There may be too many API sessions for a slow network or an overloaded controller.
         confirmed-by: [timeout]
@@ -333,8 +333,8 @@ signatures:
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: router/posture/process.go, level: panic} # from 0.32.0-alpha-1
     capture: [postureCheckId, postureCheckName]
     meaning: >-
-      In 1.6.20, and in 2.0.3 and later, the router keeps running, treats the check as failed and denies any access
-      that depends on it. Older versions crash instead.
+      Evaluating a posture check caused a panic. In 1.6.20, and in 2.0.3 and later, the router keeps running and denies
+      any access that depends on the check; older versions crash.
     causes:
       - id: invalid-semantic
         cause: A multi-process posture check has a semantic other than AllOf or AnyOf.

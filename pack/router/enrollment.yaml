@@ -135,7 +135,7 @@ signatures:
       - 'failed to generate server CSR: %s' # router/enroll/enroll.go
       - 'failed to generate client CSR: %s' # router/enroll/enroll.go
       - 'could not parse engine string: %s' # router/enroll/enroll.go
-    meaning: The router did not obtain its certificates.
+    meaning: The router did not obtain its certificates, without which it cannot connect to a controller.
     causes:
       - id: token-used
         cause: The token has already been used or was replaced by a newer one.

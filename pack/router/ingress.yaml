@@ -44,8 +44,8 @@ signatures:
     causes:
       - id: timeout-waiting-for
         cause: >-
-          The controller was slow or unreachable. The timeout is 30s for SDK clients; the built-in tunneler uses
-          `dialOptions.connectTimeoutSeconds` from intercept.v1, 5s by default.
+          The controller's response did not arrive in time. The timeout is 30s for SDK clients; the built-in tunneler
+          uses `dialOptions.connectTimeoutSeconds` from intercept.v1, 5s by default.
         check: read the controller's log at that time. A `connectTimeoutSeconds` of 0 fails immediately.
         if: {text: [timeout waiting for message reply]}
     steps:
@@ -75,7 +75,7 @@ signatures:
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
-    meaning: The router rejected the dial because it had no usable control channel.
+    meaning: Only a controller can create a circuit. The router had no usable control channel, so it rejected the dial.
     causes:
       - cause: >-
           The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
@@ -320,8 +320,8 @@ signatures:
       - invalid client certificate for api session # router/xgress_edge/connections.go
     capture: [error]
     meaning: >-
-      The API session exists, but the router could not verify that the client's certificate belongs to it. The client
-      cannot connect.
+      The router found the API session, but could not verify that the client's certificate belongs to it, so it rejected
+      the connection.
     causes:
       - cause: The router does not recognize the signing CA or intermediate that issued the certificate.
         check: >-

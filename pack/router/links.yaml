@@ -165,7 +165,7 @@ signatures:
       times.
     retried: {subject: [channelId]}
     meaning: >-
-      No heartbeat response arrived for 30 seconds. Circuits on the link stall, and it closes after a minute
+      No heartbeat response arrived for 30 seconds. Circuits on an unresponsive link stall, and it closes after a minute
       (`link.heartbeats.closeUnresponsiveTimeout`).
     causes:
       - cause: The peer's host is down or suspended, or the network path has failed.
@@ -227,8 +227,8 @@ signatures:
     harmless-note: This is expected for a few minutes after addresses are reassigned.
     retried: {limit: 10m}
     meaning: >-
-      A peer dialed {dialedRouterId|a different router} but reached {routerId|this one} instead. The dial was
-      rejected, so the intended link is not established.
+      A peer dialed {dialedRouterId|a different router} but reached {routerId|this one} instead. The dial was rejected,
+      so the intended link was not established.
     causes:
       - cause: Two routers advertise the same address, for example one public IP with a single forwarded port.
         check: compare `link.listeners.advertise` on both routers.
@@ -333,8 +333,8 @@ signatures:
       - {when: {msg: failed to send router links on reconnect}, without: [link-news-not-sent-by-router], within: 10m}
     retried: {}
     meaning: >-
-      The controller in `ctrlId` has a stale link table, so it may ignore working links or route over dead ones until
-      the next reconnect. The router tries once in 2.0 and earlier; later versions log `gave up` after three attempts.
+      The controller in `ctrlId` missed a link update. With a stale link table, a controller may ignore working links or
+      route over dead ones. The router tries once in 2.0 and earlier; later versions log `gave up` after three attempts.
     causes:
       - cause: The control channel was congested or dropped again immediately.
         check: look for `unable to connect controller` or `disconnected` nearby.
@@ -360,7 +360,7 @@ signatures:
     harmless:
       - {start: 10m}
     retried: {}
-    meaning: Too many link dials are in progress, so this one was deferred and will be retried.
+    meaning: Too many link dials were in progress, so the router deferred this one for a retry.
     causes:
       - cause: Dials to many slow or unreachable routers are piling up.
         check: count the `error dialing link` messages.

@@ -493,8 +493,8 @@ signatures:
       - {when: {msg: currently subscribed controller has changed}}
     retried: {limit: 10m, once: true}
     meaning: >-
-      The connection to the controller in `ctrlId` closed or changed, and the router reconnects automatically. Until
-      then, it cannot carry new circuits unless another controller is connected.
+      The connection to the controller in `ctrlId` closed or changed. A router reconnects automatically, but carries no
+      new circuits while it has no controller.
     causes:
       - cause: The controller stopped, restarted or closed the connection.
         check: at the same time, the controller logs `disconnected` with this router's ID.

@@ -17,8 +17,8 @@ signatures:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
     meaning: >-
-      The control channel is down or, with `channel too busy`, congested. The bind is retried automatically and
-      has no effect until then.
+      The control channel was down or, with `channel too busy`, congested. A bind takes effect only when it reaches a
+      controller, and is retried automatically.
     causes:
       - cause: The router has lost its control channel.
         check: >-
@@ -52,8 +52,8 @@ signatures:
     harmless-note: One occurrence is expected while policies are being created.
     retried: {subject: [service]}
     meaning: >-
-      The router's built-in tunneler cannot host the service, for the reason in `error`. It retries every 2 to 3
-      minutes.
+      The router's built-in tunneler could not host the service, for the reason in `error`. It retries a failed bind
+      every 2 to 3 minutes.
     causes:
       - cause: >-
           A service edge router policy for the service, or an edge router policy for the router's identity, is
@@ -106,8 +106,8 @@ signatures:
       - selected terminator address conflicts with a terminator for a different identity # controller/handler_edge_ctrl/common.go
     capture: [routerId, terminatorId, serviceId, service, conflictingBinding, conflictingService, conflictingRouter, conflictingIdentity]
     meaning: >-
-      The controller rejected a new terminator whose ID is already in use, so the application or router tunneler is
-      not hosting the service.
+      The controller rejected a new terminator whose ID was already in use. Without a terminator, an application or
+      router tunneler receives no dials.
     causes:
       - cause: The router was cloned from another router's host or volume, including its cached data model.
         check: the router in `conflictingRouter` is still running.
@@ -195,8 +195,8 @@ signatures:
       - {stop: 30s}
     retried: {limit: 10m}
     meaning: >-
-      A service is no longer hosted, but the request to delete its terminator failed. Dials can be routed to the dead
-      terminator until it is deleted.
+      The request to delete the terminator of a service that was no longer hosted failed. As long as a dead terminator
+      exists, dials can be routed to it.
     causes:
       - cause: The router is not connected to a controller.
         confirmed-by: [no controller available]

@@ -96,7 +96,7 @@ signatures:
         if: {text: [ziti controller is not available]}
       - cause: The controller rejected the API session or the credentials.
         if: {text: [not authorized, UNAUTHORIZED, INVALID_AUTH], not-text: [ext_oidc.c]}
-      - cause: The controller rejected the API session or the credentials, or the authentication request failed.
+      - cause: This error covers both a rejection by the controller and an authentication request that failed.
         if: {text: [failed to authenticate], not-text: [not authorized, UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
           The identity was deleted or disabled, its certificate is not the one on record, or its auth policy forbids
@@ -431,7 +431,7 @@ signatures:
     harmless-note: >-
       This is harmless if `{quote:client-authorized}` follows immediately, meaning that a stored token was still valid.
     retried: {limit: 1h, success: [client-logged-in-by-browser], once: true}
-    meaning: The identity has no services until the user logs in to the identity provider in a browser.
+    meaning: Such an identity gets its services only after the user logs in to the identity provider in a browser.
     causes:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
@@ -465,7 +465,7 @@ signatures:
       provider: provider
       identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
     retried: {limit: 10m, success: [client-logged-in-by-browser], once: true}
-    meaning: Authentication did not complete, so the identity has no services.
+    meaning: Authentication did not complete, and an identity has no services without an API session.
     causes:
       - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
         if: {text: [redirect_uri was not called in time]}
@@ -549,7 +549,9 @@ signatures:
         - signer
         - {field: msg, regex: 'OIDC provider\[([^\]]+)\]'}
         - {field: msg, regex: '^oidc\[([^\]]+)\] (?:OIDC provider|invalid OIDC config:|unexpected response|issuer)'}
-    meaning: The client may be unable to log in with the identity provider that the controller advertises.
+    meaning: >-
+      The client starts a browser login from the signer's settings, which the controller advertises. If it cannot use
+      them, the user cannot log in through that identity provider.
     causes:
       - cause: The OIDC discovery document could not be loaded from the signer's `externalAuthUrl`.
         confirmed-by: [OIDC provider configuration failed, unexpected response code]
@@ -629,7 +631,7 @@ signatures:
     capture: [url, code]
     harmless-note: One occurrence is expected while a controller restarts.
     retried: {limit: 10m, once: true}
-    meaning: The controller advertises OIDC, but discovery failed. The identity cannot authenticate.
+    meaning: The controller advertised OIDC, but discovery failed, so the identity could not authenticate.
     causes:
       - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'

@@ -37,7 +37,7 @@ signatures:
       - ziti edge router is not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Ziti Edge Router is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     retried: {success: [client-reached-router], once: true}
-    meaning: The identity has no usable edge router for the service, or lost the one that it was using (error -17).
+    meaning: The identity had no usable edge router for the service, or lost the one that it was using (error -17).
     causes:
       - cause: No router is allowed by both an edge router policy and a service edge router policy.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.

@@ -164,7 +164,9 @@ signatures:
     capture: [ctx, connId, marker, service, serviceId]
     harmless-note: This is expected for a few seconds while a router or the controller restarts.
     retried: {subject: [service, serviceId]}
-    meaning: The service has terminators, but all of their routers are disconnected from the controller.
+    meaning: >-
+      The service has terminators, but all of their routers are disconnected from the controller, which cannot route
+      circuits to an offline router.
     resolved-meaning: The service had terminators, but all of their routers were disconnected from the controller.
     causes:
       - cause: The terminating router is down or has lost its control channel.
@@ -284,7 +286,9 @@ signatures:
     capture: [ctx, connId, marker, service, policy]
     harmless-note: This is expected for a few seconds after a policy is created, because routers receive it later than clients.
     retried: {subject: [service]}
-    meaning: The edge router rejected the dial.
+    meaning: >-
+      The edge router checks service policies and posture before it requests a circuit, so the dial never reached the
+      hosting side.
     causes:
       - cause: The router knows of no Dial policy that gives this identity access to the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.

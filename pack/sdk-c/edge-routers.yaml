@@ -239,7 +239,7 @@ signatures:
     capture: [channel]
     harmless-note: One occurrence is expected after sleep.
     retried: {limit: 10m, once: true, success: [client-edge-router-given-up]}
-    meaning: A latency probe went unanswered, so the client closed the connection and is reconnecting.
+    meaning: A latency probe went unanswered, so the client closed the connection in order to reconnect.
     causes:
       - cause: A firewall or NAT device dropped the idle connection.
       - cause: The device slept or changed networks.

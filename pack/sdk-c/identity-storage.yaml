@@ -10,7 +10,9 @@ signatures:
     operation: authenticate
     texts:
       - no primary x509 or JWT credentials available for authentication # ziti-sdk-c/library/legacy_auth.c
-    meaning: The identity has neither a certificate nor a valid external JWT. It has no services until the user logs in.
+    meaning: >-
+      The identity had neither a certificate nor a valid external JWT. Such an identity gets its services only after the
+      user logs in.
     causes:
       - cause: The browser login was never completed, or its token has expired.
       - cause: The identity was added by controller URL, so it always requires a browser login.

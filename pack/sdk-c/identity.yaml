@@ -28,7 +28,7 @@ signatures:
       # chown must not get a path outside the package's directory.
       file: {field: msg, regex: 'identity\[(/opt/openziti/etc/identities/[^/\]]+\.json)\] failed to load'}
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
-    meaning: 'The identity was not loaded, so the tunneler is running without its services.'
+    meaning: The tunneler keeps running, but cannot intercept or host the services of an identity that is not loaded.
     resolved-meaning: 'The identity was not loaded, so the tunneler ran without its services.'
     causes:
       - id: no-such-file
@@ -287,8 +287,8 @@ signatures:
     capture: [ctx]
     retried: {limit: 10m, once: true}
     meaning: >-
-      An identity without its own certificate needs a short-lived one to connect to edge routers. The client cannot
-      connect to them unless an earlier one is still valid.
+      An identity without its own certificate needs a short-lived one to connect to edge routers. After a failed
+      request, it can connect only while an earlier one is valid.
     causes:
       - cause: The controller rejected the request or did not respond.
         if: {not-text: [failed to generate, failed to set, failed to parse, not requesting]}

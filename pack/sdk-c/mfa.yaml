@@ -19,14 +19,16 @@ signatures:
       - error initiating MFA enroll # ziti-sdk-c/library/auth_queries.c
       - 'failed to parse TOTP enroll response: %s' # ziti-sdk-c/library/oidc.c
     capture: [ctx]
-    meaning: The client could not enroll the identity in MFA.
+    meaning: >-
+      The client received no TOTP secret. Without one, the user cannot satisfy an auth policy or posture check that
+      requires MFA.
     causes:
       - id: unauthorized
         cause: >-
           The client had no valid API session. Older clients cannot get one if the auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
         if: {text: [UNAUTHORIZED]}
-      - cause: The client had no API session, or the controller rejected the request or did not respond.
+      - cause: The client had no API session with which to send the request.
         check: read the client's other messages at that time.
         confirmed-by: [no api session token set]
     steps:
@@ -73,7 +75,7 @@ signatures:
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has
       MFA settings meant for people.
     retried: {limit: 1h, once: true}
-    meaning: The identity has no services until the user submits a code, after enrolling in MFA if necessary.
+    meaning: Such an identity gets its services only after the user submits a code, having enrolled in MFA if necessary.
     resolved-meaning: The identity had no services while it was waiting for a code.
     causes:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.

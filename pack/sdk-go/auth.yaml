@@ -318,7 +318,7 @@ signatures:
       - 'UNAUTHORIZED: The request could not be completed. The session is not authorized or the credentials are invalid' # edge-api/rest_util, foundation/errorz/messages.go
     harmless-note: One occurrence is expected during re-authentication.
     retried: {}
-    meaning: The controller returned UNAUTHORIZED, and the client will re-authenticate automatically.
+    meaning: The controller returned UNAUTHORIZED, which makes the client re-authenticate automatically.
     causes:
       - cause: The API session expired while the device was asleep or offline.
         check: the log's timestamps show a gap.

@@ -102,7 +102,9 @@ signatures:
         - {field: error, regex: 'failing posture checks: \[([^\s\]]+)'}
     harmless-note: One `session invalid` is expected after a controller or router restart.
     retried: {}
-    meaning: The router denied the request.
+    meaning: >-
+      The client reached the edge router, which checks the session, the policies and the posture for each request, and
+      denied this one.
     causes:
       - id: access-denied
         cause: The identity failed its access check for the service, as when no service policy grants access.

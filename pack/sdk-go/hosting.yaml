@@ -69,7 +69,7 @@ signatures:
     harmless-note: This is expected for a moment when zrok stops a share, because it deletes the service first.
     retried: {}
     meaning: >-
-      The router rejected the bind because the service session no longer exists. zrok logs a burst of these when it
+      The router rejected the bind because the service session no longer existed. zrok logs a burst of these when it
       stops a share, which is harmless.
     causes:
       - cause: The service was deleted.
@@ -223,7 +223,7 @@ signatures:
     harmless-note: This is expected for a minute after a restart or a permission change.
     retried: {}
     meaning: >-
-      The client's dial fails. `invalid token`, `no listener` and `listener not found` mean that the dial used a
+      The client's dial failed. `invalid token`, `no listener` and `listener not found` mean that the dial used a
       terminator that the application has since replaced or closed.
     causes:
       - cause: The controller still has a stale terminator.

@@ -45,7 +45,7 @@ reasons:
       - The certificate is not correctly signed by the trusted CA
       - Certificate verification failed, e.g. CRL, CA or signature check failed
       - The certificate chain was issued by an authority that is not trusted.
-    meaning: The peer's certificate does not chain to a CA that this node trusts.
+    meaning: The peer presented a certificate that did not chain to a CA that this node trusted.
     see-also: >-
       `remote error: tls: unknown certificate authority` is the reverse case, where the peer distrusts this node. A
       bare `certificate verify failed` can also mean a date or hostname problem. If `openssl s_client` shows no
@@ -91,7 +91,7 @@ reasons:
       - 'x509: certificate has expired or is not yet valid: current time %s is after %s'
       - certificate has expired
       - The certificate validity has expired
-    meaning: The peer's certificate, or a CA certificate in its chain, is past its expiry date.
+    meaning: The peer presented a certificate, or a CA certificate in its chain, that was past its expiry date.
     see-also: A similar message containing `is before` is covered by `certificate-not-yet-valid`.
     causes:
       - cause: The certificate was not renewed.
@@ -157,7 +157,7 @@ reasons:
       - 'x509: certificate has expired or is not yet valid: current time %s is before %s'
       - certificate is not yet valid
       - The certificate validity starts in the future
-    meaning: The certificate's start date is in the future according to this host's clock.
+    meaning: By this host's clock, the certificate was presented before its start date.
     causes:
       - cause: The local clock is behind, for example after a long power-off or on a device with no clock battery.
         check: run `timedatectl`.
@@ -251,7 +251,7 @@ reasons:
       - IP address mismatch
       - The certificate Common Name (CN) does not match with the expected CN
       - The target principal name is incorrect.
-    meaning: The server's certificate is not valid for the hostname or IP address that was dialed.
+    meaning: The server presented a certificate that is not valid for the hostname or IP address that was dialed.
     see-also: >-
       If `openssl s_client` shows no certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or
       `-alpn ziti-link` for a router.

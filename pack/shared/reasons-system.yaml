@@ -224,7 +224,7 @@ reasons:
       - disc quota exceeded
       - There is not enough space on the disk.
       - The disk is full.
-    meaning: The file system is full, or the user's disk quota is exhausted.
+    meaning: Writes fail while the file system is full, or the user's disk quota is exhausted.
     see-also: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
     causes:
       - cause: Logs, event files or database snapshots have filled the disk.
@@ -419,7 +419,7 @@ reasons:
       - Not enough memory resources are available to process this command.
       - Not enough storage is available to process this command.
       - An operation on a socket could not be performed because the system lacked sufficient buffer space or because a queue was full.
-    meaning: The system has run out of memory, network buffers or process slots.
+    meaning: The system ran out of memory, network buffers or process slots.
     causes:
       - cause: The host is low on memory, or the process has reached its memory limit.
         check: run `free -m` and `journalctl -k | grep -i oom`.

@@ -54,7 +54,7 @@ reasons:
       - packet length too long
       - {text: http request, at-end: true}
       - client sent an HTTP request to an HTTPS server
-    meaning: One end of the connection is using TLS and the other is not.
+    meaning: One end of the connection used TLS and the other did not.
     causes:
       - cause: The URL uses `http://` instead of `https://`, or the reverse.
         check: review the configured URL.

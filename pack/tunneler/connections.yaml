@@ -238,8 +238,8 @@ signatures:
       - {then: [story-tunnel-stopped], within: 1m}
       - {times: 2, in: 1h} # a normal policy change
     meaning: >-
-      The identity lost access to the service, or the service changed and is about to be re-added. On a router, any
-      change to its identity reloads all services.
+      The identity lost access to the service, or the service changed and was removed in order to be re-added. On a
+      router, any change to its identity reloads all services.
     causes:
       - cause: The service, its config or the router's identity was updated.
         check: >-

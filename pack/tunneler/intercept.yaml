@@ -14,7 +14,7 @@ signatures:
     harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
-    meaning: The intercept was not fully set up, so local applications cannot reach the service.
+    meaning: The intercept was not fully set up, and local applications cannot reach a service without one.
     causes:
       - id: can-not-intercept
         cause: The tunneler runs in `host` mode.
@@ -297,7 +297,7 @@ signatures:
       details: details
       relatedEntities: relatedEntities
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
-    meaning: The listener did not start, so the service is unreachable through this host.
+    meaning: The listener did not start, and without it the service is unreachable through this host.
     causes:
       - cause: Another process or service is using the port.
         check: run `sudo ss -ltunp`.

@@ -78,7 +78,7 @@ signatures:
       - client version error accessing api endpoint '%s' # zrok/environment/env_v0_4/api.go, from 1.0.1
       - does not match any accepted patterns; please visit # zrok/controller/version.go
       - 'expected a ''%s'' version, received: ''%s''' # zrok, 0.4 to 1.0
-    meaning: zrok checks its version with the API before it sends a request, and that check failed.
+    meaning: zrok checks its version with the API before it sends a request, so the command stopped there.
     causes:
       - cause: >-
           The client version does not match the instance. zrok 2 uses `api-v2.zrok.io`, and zrok 1 uses
@@ -86,7 +86,7 @@ signatures:
         check: run `zrok2 version` and `zrok2 status`.
         confirmed-by: [does not match any accepted patterns, 'version, received']
         if: {not-text: [connection refused, connection reset, i/o timeout, timed out, no such host, x509]}
-      - cause: The API endpoint is wrong or down, or a firewall or proxy is blocking the request.
+      - cause: The connection to the API endpoint failed, so the version itself was never checked.
         confirmed-by: [connection refused, connection reset, i/o timeout, timed out]
         if: {not-text: [does not match any accepted patterns, 'version, received']}
       - id: connection-refused
@@ -681,7 +681,7 @@ signatures:
     harmless:
       - {start: 5m}
     retried: {}
-    meaning: The agent could not restore a saved share or access at startup, and will retry.
+    meaning: The agent could not restore a saved share or access at startup. It retries automatically.
     causes:
       - cause: The network is not up yet, or the zrok instance is down.
       - cause: For an access, the share that it connects to was deleted.

@@ -52,8 +52,8 @@ diagnoses:
     symptom: true
     kind: fault
     severity: error
-    summary: zrok exits soon after each startup and is restarted automatically.
-    cause: Its share is unavailable, and quick retries can trigger the instance's rate limit.
+    summary: zrok exited soon after each startup and was restarted automatically.
+    cause: A share is unavailable while zrok is down, and quick retries can trigger the instance's rate limit.
     remedy:
       - repair: Fix the error that zrok prints before each exit.
         recipe: inner-error

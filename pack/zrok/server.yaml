@@ -628,7 +628,7 @@ signatures:
       - 'error running udpTunnel backend: %s' # zrok/cmd/zrok2/sharePrivate.go
       - error running http proxy backend # zrok/cmd/zrok2/sharePublic.go
     capture: [error]
-    meaning: The command is still running, but the share is unreachable.
+    meaning: The command kept running, but the share became unreachable.
     steps:
       - repair: Fix the logged error.
         recipe: inner-error
