@@ -85,7 +85,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: "{dial.service} is not among the services that {dial.client|the client} may dial."
+    summary: >-
+      {dial.service} is not among the services that {dial.client|the client} may dial. A client can dial a service only
+      if a Dial policy matches both its identity and that service.
     resolved-summary: "{dial.service} was not among the services that {dial.client|the client} could dial."
     remedy:
       - check: Run the policy advisor to find any missing policy.
@@ -153,7 +155,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The access check found no policy that allows the client to dial {dial.services}. {dial.whom}
+    summary: >-
+      The access check found no policy that allows the client to dial {dial.services}, so the dials never reach the
+      hosting side. {dial.whom}
     resolved-summary: >-
       The access check found no policy that allowed the client to dial {dial.services}. {dial.changed| }
     remedy:
@@ -198,7 +202,8 @@ diagnoses:
     severity: error
     depends-on: [connect to an edge router, call the controller's API]
     summary: >-
-      {dial.client|The client} is not connected to an edge router that it can use for {dial.services}. {dial.whom}
+      {dial.client|The client} is not connected to an edge router that it can use for {dial.services}, so the dials
+      never leave the client. {dial.whom}
     resolved-summary: >-
       {dial.client|The client} was not connected to an edge router that it could use for {dial.services}.
       {dial.changed| }
@@ -366,7 +371,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The client's session or API session is rejected as invalid. {dial.whom}
+    summary: >-
+      The client's session or API session is rejected as invalid, so no circuit is created until the client gets a new
+      one. {dial.whom}
     resolved-summary: The client's session or API session was rejected as invalid. {dial.changed| }
     remedy:
       - repair: Restart the client so that it creates a new session.
@@ -521,7 +528,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The initiating router cannot verify session tokens (public key not found). {dial.whom}
+    summary: >-
+      The initiating router cannot verify session tokens (public key not found), so it rejects even valid ones.
+      {dial.whom}
     resolved-summary: The initiating router could not verify session tokens (public key not found). {dial.changed| }
     remedy:
       - repair: Restart the controllers one at a time, waiting for each to rejoin.

@@ -117,7 +117,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: At the time of these dials, no host had a terminator for {dial.services}. {dial.whom}
+    summary: >-
+      A terminator tells the controller where a service is hosted, so it could not create circuits for {dial.services}.
+      {dial.whom}
     resolved-summary: No host had a terminator for {dial.services}. {dial.changed| }
     cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
     causes:
@@ -184,7 +186,7 @@ diagnoses:
     severity: error
     summary: >-
       The overlay delivers dials to {dial.services}, but {dial.server|the backend server} responds with connection
-      refused. {dial.whom}
+      refused. That address is therefore reachable, and nothing there accepts the connections. {dial.whom}
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but {dial.server|the backend server} responded with connection
       refused. {dial.changed| }
@@ -236,7 +238,9 @@ diagnoses:
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but the DNS lookup of {dial.server|the backend's hostname}
       failed on the hosting side. {dial.changed| }
-    cause: The overlay itself delivers the dials.
+    cause: >-
+      The overlay delivers the dials, and the hosting side looks the name up with its own resolver, so the client's DNS
+      plays no part.
     remedy:
       - check: Look up the name as the hosting tunneler would.
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
@@ -275,8 +279,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      The overlay delivers dials to {dial.services}, but {dial.server|the backend server} does not respond.
-      {dial.whom}
+      The overlay delivers dials to {dial.services}, but {dial.server|the backend server} does not respond. A reachable
+      host would refuse connections to a closed port, so the packets are being dropped. {dial.whom}
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but {dial.server|the backend server} did not respond.
       {dial.changed| }
@@ -338,7 +342,7 @@ diagnoses:
     severity: error
     summary: >-
       The overlay delivers dials to {dial.services}, but the hosting side reports {dial.server|the backend server} as
-      unreachable. {dial.whom}
+      unreachable. The error comes from the network on that side, and not from the server's application. {dial.whom}
     resolved-summary: >-
       The overlay delivered dials to {dial.services}, but the hosting side reported {dial.server|the backend server} as
       unreachable. {dial.changed| }
@@ -380,8 +384,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      {dial.egress|The terminating router}, through which {dial.service} is hosted, is not connected to the
-      controller. {dial.whom}
+      {dial.egress|The terminating router}, through which {dial.service} is hosted, is not connected to the controller.
+      The terminators still exist, but the controller cannot route circuits to them. {dial.whom}
     resolved-summary: >-
       {dial.egress|The terminating router}, through which {dial.service} is hosted, was not connected to the
       controller. {dial.changed| }
@@ -505,8 +509,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.services} reach the terminating router, but get no response from the hosting tunneler.
-      {dial.whom}
+      Dials to {dial.services} reach the terminating router, but get no response from the hosting tunneler. The router
+      still has the terminator, so the controller keeps routing dials there. {dial.whom}
     resolved-summary: >-
       Dials to {dial.services} reached the terminating router, but got no response from the hosting tunneler.
       {dial.changed| }
@@ -547,7 +551,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: Dials to {dial.services} reach the hosting application, which rejects them. {dial.whom}
+    summary: >-
+      Dials to {dial.services} reach the hosting application, so the policies and the path through the overlay work. The
+      application then rejects them. {dial.whom}
     resolved-summary: Dials to {dial.services} reached the hosting application, which rejected them. {dial.changed| }
     remedy:
       - investigate: Read the reason in the hosting application's log.
@@ -741,8 +747,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      {dial.service} has terminators, but none with the requested instance ID ({dial.instance-id|none was given}).
-      {dial.whom}
+      {dial.service} had terminators at the time of these dials, but none with the requested instance ID
+      ({dial.instance-id|none was given}). A dial never falls back to a terminator with another ID. {dial.whom}
     remedy:
       - check: List the instance IDs of the service, shown in the Identity column.
         command: ziti edge list terminators 'service.name="{dial.service}"'
@@ -777,8 +783,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      {dial.host|The hosting tunneler} received {dial.services} and hosts its other services, but neither hosts nor
-      intercepts this one.
+      {dial.host|The hosting tunneler} received {dial.services} and hosted its other services, but neither hosted nor
+      intercepted this one.
     cause: A tunneler hosts a service only if it has a valid `host.v1` config.
     labels:
       dial-service-seen: "{by} has access"
@@ -816,7 +822,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: '{dial.host|The hosting tunneler} is not authorized to bind {dial.services}, so dials fail.'
+    summary: >-
+      {dial.host|The hosting tunneler} is not authorized to bind {dial.services}. Without Bind access, a tunneler cannot
+      create a terminator, so the controller has nowhere to route the dials.
     resolved-summary: >-
       {dial.host|The hosting tunneler} was not authorized to bind {dial.services}, so dials failed. {dial.changed| }
     labels:

@@ -65,7 +65,8 @@ diagnoses:
     severity: error
     depends-on: [connect to a controller]
     summary: >-
-      {dial.router|The initiating router} accepts clients, but no controller answers its circuit requests. {dial.whom}
+      {dial.router|The initiating router} accepts clients, but no controller answers its circuit requests. Only a
+      controller can create a circuit. {dial.whom}
     resolved-summary: >-
       {dial.router|The initiating router} accepted clients, but no controller answered its circuit requests.
       {dial.changed| }
@@ -107,7 +108,9 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: A router did not confirm its route in time, or no longer has the link that the route uses. {dial.whom}
+    summary: >-
+      A router did not confirm its route in time, or no longer has the link that the route uses. A circuit needs a route
+      on every router of its path. {dial.whom}
     resolved-summary: >-
       A router did not confirm its route in time, or no longer had the link that the route used. {dial.changed| }
     remedy:
