@@ -26,7 +26,7 @@ func (c *classifier) classifyAs(s *lineShape, f *format.Format, p []byte) bool {
 	s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
 	if f == &format.Logcat {
 		if h, _ := format.CutLogcatHeader(line); h.Process != "" {
-			s.headerLen, s.foreign = h.End, !c.isZitiProcess(&h, line[h.End:])
+			s.headerLen = h.End
 		}
 	}
 	if s.headerLen > 0 || s.at.clock == event.ClockStart {
@@ -116,19 +116,4 @@ func (c *classifier) parseStartingAtTime(p []byte) timestamp {
 	}
 	at.clock = event.ClockZoned // ziti_log_init in the SDK's utils.c prints it in UTC
 	return at
-}
-
-// isZitiProcess reports whether a line in a device-wide log, such as logcat, comes from a process that contains
-// OpenZiti or mentions it.
-func (c *classifier) isZitiProcess(h *format.LogcatHeader, text string) bool {
-	place, _, _ := strings.Cut(h.Tag, " ")
-	if format.IsSourceLocation(place) || programNumberOf(place) > 0 {
-		if c.zitiProcess != h.Process {
-			c.zitiProcess = strings.Clone(h.Process)
-		}
-		return true
-	}
-	inner, _ := format.Detect(text)
-	return h.Process == c.zitiProcess || inner == &format.Client || mentionsZiti([]byte(strings.ToLower(h.Tag))) ||
-		mentionsZiti([]byte(text))
 }

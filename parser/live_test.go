@@ -63,6 +63,9 @@ func FuzzLive(f *testing.F) {
 		if !reflect.DeepEqual(got, want) {
 			t.Errorf("in chunks:\n%+v\nat once:\n%+v", got, want)
 		}
+		for i := range summary {
+			summary[i].IgnoredLines = nil // a live source only counts them
+		}
 		if len(summary) != 1 || !reflect.DeepEqual(src, summary[0]) {
 			t.Errorf("in chunks:\n%+v\nat once:\n%+v", src, summary)
 		}

@@ -25,7 +25,7 @@ func TestLogcat_SkipsOtherProcesses(t *testing.T) {
 		got = append(got, e.Time.Format("2006-01-02 15:04:05 ")+e.Level.String()+" "+e.Msg)
 	}
 	want := []string{"2027-01-01 00:00:00 info at (2027-01-01T00:00:00.000)", "2027-01-01 00:00:01 warning slow", "2027-01-01 00:00:03 error org.ziti.app ended", "2027-01-01 00:00:04 error "}
-	if strings.Join(got, "\n") != strings.Join(want, "\n") || summary.Events != 6 || summary.Blank != 1 || summary.Unparsed != 0 {
+	if strings.Join(got, "\n") != strings.Join(want, "\n") || summary.Events != 4 || summary.Ignored != 2 || summary.Blank != 1 || summary.Unparsed != 0 {
 		t.Errorf("got\n%s\nsummary %+v", strings.Join(got, "\n"), summary)
 	}
 }

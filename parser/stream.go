@@ -57,7 +57,7 @@ type stream struct {
 
 // hold keeps a record until it is known to be complete.
 func (st *stream) hold(s *lineShape, text, ident []byte, m *lineInfo) {
-	st.held, st.emitted, st.kind, st.format = true, s.foreign, s.kind, s.textFormat
+	st.held, st.emitted, st.kind, st.format = true, false, s.kind, s.textFormat
 	st.text = append(st.text[:0], text...)
 	st.ident = append(st.ident[:0], ident...)
 	st.line, st.lines, st.cutBytes, st.wanted = m.line, m.lines, m.cutBytes, m.wanted

@@ -88,8 +88,6 @@ type classifier struct {
 	cachedSec     int64
 	dateOrder     string // order of day and month; see DateOptions
 	ambiguousDate string // the first date in which day and month could not be distinguished
-
-	zitiProcess string // the logcat process that contains OpenZiti; see isZitiProcess
 }
 
 // parseTimestamp parses 2006-01-02T15:04:05, with a T or a space, an optional fraction and an optional zone (Z, +01:00

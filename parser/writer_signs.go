@@ -70,6 +70,17 @@ func hasZitiFormat(p []byte, s *lineShape) bool {
 	return false
 }
 
+// isSDKLogcatLine reports whether an SDK wrote a line of logcat. Its source location is in the tag or in the message.
+func isSDKLogcatLine(line string) bool {
+	h, _ := format.CutLogcatHeader(line)
+	place, _, _ := strings.Cut(h.Tag, " ")
+	if format.IsSourceLocation(place) || programNumberOf(place) > 0 {
+		return true
+	}
+	inner, _ := format.Detect(line[h.End:])
+	return inner == &format.Client
+}
+
 // isSystemFile reports whether a path is that of a file in /var/log to which OpenZiti never writes.
 func isSystemFile(name string) bool {
 	name = strings.ToLower(filepath.ToSlash(name))

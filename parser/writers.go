@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/event"
+	"zlog/parser/format"
 )
 
 // maxWriters limits the writers that are told apart in one source. The lines of further ones all count.
@@ -19,6 +20,7 @@ const (
 	taggedWriter                      // a syslog tag
 	containerWriter                   // a container
 	unitWriter                        // the heading of systemctl status
+	logcatWriter                      // a process in the log of an Android device
 )
 
 // A writerKey identifies a writer in all sources. place is a host, a pod or a directory.
@@ -70,7 +72,8 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 	}
 	key.place, key.name = strings.Clone(key.place), strings.Clone(key.name)
 	w := &writer{writerKey: key}
-	if len(ws.all) == maxWriters || ws.owners == nil && key.kind != taggedWriter {
+	isProcess := key.kind == taggedWriter || key.kind == logcatWriter
+	if len(ws.all) == maxWriters || ws.owners == nil && !isProcess {
 		w.owner = ownedByZiti
 		return w
 	}
@@ -114,8 +117,14 @@ func (ws *writerSet) ofWrapped(w *unwrappedLine, k wrapperKind, s *lineShape, li
 	return ws.last
 }
 
-// ofBare returns the writer of a line that names none. journalctl and systemctl indent the lines that continue another.
+// ofBare returns the writer of a line for which no wrapper names one. journalctl and systemctl indent the lines that
+// continue another.
 func (ws *writerSet) ofBare(p []byte, s *lineShape, line int) *writer {
+	if s.textFormat == &format.Logcat {
+		if h, _ := format.CutLogcatHeader(unsafeString(p)); h.Process != "" {
+			return ws.open(writerKey{logcatWriter, ws.file.place + ws.file.name, h.Process}, "")
+		}
+	}
 	if s.kind != kindUnknown || len(p) == 0 {
 		return ws.file
 	}
@@ -133,6 +142,9 @@ func (ws *writerSet) ofBare(p []byte, s *lineShape, line int) *writer {
 func (w *writer) isProvenBy(p []byte, s *lineShape) bool {
 	if w.isSupervisor {
 		return false
+	}
+	if w.kind == logcatWriter { // Android's own processes name the application's package too
+		return isSDKLogcatLine(unsafeString(p))
 	}
 	if w.isCommon && s.kind == kindUnknown { // it may log a command or a URL
 		return false
@@ -155,7 +167,7 @@ func (w *writer) isProvenBy(p []byte, s *lineShape) bool {
 // assumesZiti reports whether a line counts although nothing has shown its writer to be OpenZiti's yet.
 func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, s *lineShape) bool {
 	switch {
-	case w.owner == ownedByOther, w.kind == unitWriter:
+	case w.owner == ownedByOther, w.kind == unitWriter, w.kind == logcatWriter:
 		return false
 	case w.kind == fileWriter:
 		return true
@@ -202,6 +214,9 @@ func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, s *lineShape, 
 
 // isAboutZiti reports whether a line is what a supervisor or a script says about an OpenZiti program.
 func (a *recordAssembler) isAboutZiti(w *writer, p []byte, s *lineShape) bool {
+	if w.kind == logcatWriter {
+		return isZitiName(unsafeString(p))
+	}
 	if w.isCommon || w.kind == fileWriter || s.kind == kindJSON || s.kind == kindText {
 		return false
 	}
@@ -234,7 +249,8 @@ func (a *recordAssembler) isWantedAnyway(line *unwrappedLine, s *lineShape, m *l
 
 // ignoresBare is ignores for a line without a wrapper.
 func (a *recordAssembler) ignoresBare(p []byte, s *lineShape, m *lineInfo) bool {
-	if file := a.writers.file; s.kind != kindUnknown && file.owner == ownedByZiti && file.hasRecords {
+	isRecordOfFile := s.kind != kindUnknown && s.textFormat != &format.Logcat
+	if file := a.writers.file; isRecordOfFile && file.owner == ownedByZiti && file.hasRecords {
 		return false
 	}
 	return a.ignores(a.writers.ofBare(p, s, m.line), &unwrappedLine{payload: p}, s, m)

@@ -11,7 +11,11 @@ locations: [github.com/openziti/, '@openziti/', org.openziti., ziti/controller, 
 terms: [terminator, edge router, api session, api-session, apisession, /edge/client/, /edge/management/, ziti context,
         ziti identity, ziti service, ziti network, ziti sdk, ziti dial, dial service, "service '", no service for address,
         load service updates, listener for service, session for service, posture check, posture response, xgress,
-        end-to-end-encrypted, browzer, any controllers, 'peer=tls:']
+        end-to-end-encrypted, browzer, any controllers, 'peer=tls:', end-to-end encrypted, bind session, dial session,
+        bind service, bind request resulted, hosting error, restart hosting, creating listener failed, edge conn id,
+        service access denied, service access lost, service list update, checking for service updates,
+        re-authenticate during, load controller information, error listing controllers, latency probe, crypto failed on,
+        ziti configuration, ziticontext, ztapi, 'the session is not authorized or the credentials are invalid']
 
 # Names of files, tags and containers, without a final number, that may well be OpenZiti's. They are never ignored.
 roles: [ctrl, controller, router, edge-router, er, tunneler]
