@@ -55,12 +55,12 @@ func TestAllClear_TunnelerRestart(t *testing.T) {
 		lines []string
 		want  diagnosis.Reason
 	}{
-		"just started":        {nil, diagnosis.NothingFound},
-		"about to load":       {[]string{found}, diagnosis.NothingFound},
-		"about to log in":     {[]string{found, loaded, dns}, diagnosis.NothingFound},
-		"rejected":            {[]string{found, loaded, dns, rejected}, diagnosis.EndsFailing},
-		"accepted on a retry": {[]string{found, loaded, dns, rejected, accepted}, diagnosis.NothingFound},
-		"identity not loaded": {[]string{found, dns}, diagnosis.ProblemFound},
+		"just started":         {nil, diagnosis.NothingFound},
+		"about to log in":      {[]string{found, loaded, dns}, diagnosis.NothingFound},
+		"rejected":             {[]string{found, loaded, dns, rejected}, diagnosis.EndsFailing},
+		"accepted on a retry":  {[]string{found, loaded, dns, rejected, accepted}, diagnosis.NothingFound},
+		"identity not loaded":  {[]string{found, dns}, diagnosis.ProblemFound},
+		"the same in run-host": {[]string{found}, diagnosis.ProblemFound},
 	} {
 		if r := diagnoseFiles(t, dialLogs{"till.log": before + run(121, tc.lines...)}); r.Reason != tc.want {
 			t.Errorf("%s: got %s, want %s: %s", name, r.Reason, tc.want, describeDecision(r))

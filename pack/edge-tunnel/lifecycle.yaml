@@ -370,8 +370,8 @@ diagnoses:
           - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller, tunneler-stopped], at: node, within: {of: found, from: -1s, to: 1m}}
           - {see: tunneler-stopped, at: node, as: stop, within: {of: found, from: 1m, to: 24h}}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: found, before: stop}
-      # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
-      # step, by which time it has normally loaded its identities.
+      # Without an identity the tunneler logs nothing more, so its log ends within a second. No line marks the end
+      # of startup in run-host mode, but a healthy tunneler loads an identity within milliseconds of finding it.
       - name: log ends after startup
         confidence: possible
         headline: '{node|The tunneler} may have failed to load its identity'
@@ -380,5 +380,4 @@ diagnoses:
         steps:
           - {see: [identity-awaited, identity-file-found], at: node, as: wait}
           - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
-          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}
