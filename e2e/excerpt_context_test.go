@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -52,15 +53,26 @@ func cutsAroundFoundingErrors(log string) (cuts []logCut) {
 	return cuts
 }
 
-// logsWithFoundingErrors returns the logs in the matching fixtures that have any of the errors.
+// logsWithFoundingErrors returns the logs in the matching directories that have any of the errors.
 func logsWithFoundingErrors(t *testing.T, patterns ...string) (logs []string) {
 	for _, pattern := range patterns {
-		logs = append(logs, logsIn(t, filepath.Join("testdata", pattern))...)
+		logs = append(logs, logsIn(t, pattern)...)
 	}
 	return slices.DeleteFunc(logs, func(log string) bool {
 		_, data := readLog(t, log)
 		return !foundingErrors.Match(data)
 	})
+}
+
+// unpackRecordings returns a directory with the recordings of real controllers.
+func unpackRecordings(t *testing.T) string {
+	t.Helper()
+	dir := t.TempDir()
+	out, err := exec.Command("tar", "-xf", "lab/recordings/controllers.tar.xz", "-C", dir).CombinedOutput()
+	if err != nil {
+		t.Skipf("NOT RUN: the recordings need tar with xz: %v: %s", err, out)
+	}
+	return dir
 }
 
 func findsTwoBootstraps(t *testing.T, text string) bool {
@@ -70,8 +82,10 @@ func findsTwoBootstraps(t *testing.T, text string) bool {
 func TestExcerpt_ContextKeepsTwoBootstraps(t *testing.T) {
 	t.Parallel()
 	diagnosed := 0
-	for _, log := range logsWithFoundingErrors(t, "logs/two-bootstrapped-*", "founding/joined-*") {
-		t.Run(log, func(t *testing.T) {
+	logs := logsWithFoundingErrors(t, "testdata/logs/two-bootstrapped-*", "testdata/founding/joined-*",
+		filepath.Join(unpackRecordings(t), "two-bootstrapped-*"))
+	for _, log := range logs {
+		t.Run(filepath.Base(filepath.Dir(log))+"/"+filepath.Base(log), func(t *testing.T) {
 			_, data := readLog(t, log)
 			cuts := cutsAroundFoundingErrors(string(data))
 			if !findsTwoBootstraps(t, cuts[0].text) {
@@ -92,7 +106,8 @@ func TestExcerpt_ContextKeepsTwoBootstraps(t *testing.T) {
 
 func TestExcerpt_ContextInventsNoTwoBootstraps(t *testing.T) {
 	t.Parallel()
-	logs := logsWithFoundingErrors(t, "logs/*healthy*", "logs/failover", "logs/leadership-transfer", "logs/quorum-loss")
+	logs := logsWithFoundingErrors(t, "testdata/logs/*healthy*", "testdata/logs/failover",
+		"testdata/logs/leadership-transfer", "testdata/logs/quorum-loss")
 	for _, log := range testscope.Sample(t, logs, 4) {
 		t.Run(log, func(t *testing.T) {
 			_, data := readLog(t, log)
