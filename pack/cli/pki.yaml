@@ -116,7 +116,8 @@ signatures:
       - 'cannot locate signer: %s' # ziti/cmd/pki/pki_create_server.go
     capture:
       searchedRoot: {field: msg, regex: 'failed reading (?:CA [a-z ]+ from file )?(\S+)/[^/\s]+/(?:keys|certs)/'}
-    meaning: Signing needs the CA's key and certificate from its directory under the PKI root, so nothing was created.
+    meaning: >-
+      Nothing was created, because signing needs the CA's key and certificate from its directory under the PKI root.
     causes:
       - cause: The CA's files are not where `--pki-root` and `--ca-name` point.
         check: look at the path at the end of the error.

@@ -173,9 +173,7 @@ signatures:
       operation: operation
       error: error
       router-name: router
-    meaning: >-
-      The controller rejected the router's built-in tunneler, which cannot intercept or host services without that
-      setting.
+    meaning: The controller rejected the router's built-in tunneler, so it could not intercept or host services.
     causes:
       - cause: The router has a `tunnel` binding, but `--tunneler-enabled` was never set or has been turned off.
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.

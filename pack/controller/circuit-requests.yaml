@@ -310,7 +310,7 @@ signatures:
     retried: {subject: [serviceId, token]}
     meaning: >-
       The controller returns this error for a service that does not exist. For connect-v2 dials and router tunneler
-      binds, it also does if the identity lacks access.
+      binds, it returns the same error if the identity lacks access.
     causes:
       - cause: The service was just deleted or recreated, and the client still has the old ID.
         check: look for the service in `ziti edge list services 'limit none'`.

@@ -117,9 +117,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: >-
-      A terminator tells the controller where a service is hosted, so it could not create circuits for {dial.services}.
-      {dial.whom}
+    summary: The controller knew of no host for {dial.services}, so it could not create circuits. {dial.whom}
     resolved-summary: No host had a terminator for {dial.services}. {dial.changed| }
     cause: A service loses its terminators when its host stops, loses its edge router or has no Bind policy.
     causes:

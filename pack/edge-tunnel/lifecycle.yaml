@@ -80,8 +80,8 @@ signatures:
       - {stop: 1m}
     retried: {subject: [service], success: [story-service-hosted, story-service-intercepted], once: true}
     meaning: >-
-      The controller lists only the services that a policy gives to an identity. This one left the list, so the tunneler
-      has stopped intercepting or hosting it.
+      The service left the list of those that the identity's policies allow, so the tunneler stopped intercepting or
+      hosting it.
     resolved-meaning: The tunneler did not intercept or host the service until it regained access.
     causes:
       - cause: A policy or role attribute changed.

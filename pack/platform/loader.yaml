@@ -79,7 +79,7 @@ signatures:
       - 'Error: INSTALLATION FAILED: %s' # helm 3
       - 'Error: UPGRADE FAILED: %s' # helm 3
       - 'YAML parse error on %s/templates/%s: %s' # helm 3
-    meaning: If Helm had begun to apply the release when it stopped, only some of the resources were updated.
+    meaning: If Helm had begun to apply the release when it stopped, the release may be incomplete.
     causes:
       - id: yaml-parse-error
         cause: A template of the chart rendered invalid YAML, because of a value or a bug in that chart version.

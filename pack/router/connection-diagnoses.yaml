@@ -123,7 +123,7 @@ diagnoses:
     summary: >-
       A router authenticates with its client certificate, so it cannot open a control channel once that has expired.
     resolved-summary: The router could not authenticate with its expired certificate.
-    cause: Renewal needs the control channel, so the router must be re-enrolled.
+    cause: Renewal needs a control channel, so a router cannot renew an expired certificate.
     remedy:
       - case: the clock is ahead of the real time
         repair: Correct the clock instead of re-enrolling.

@@ -431,7 +431,7 @@ signatures:
     harmless-note: >-
       This is harmless if `{quote:client-authorized}` follows immediately, meaning that a stored token was still valid.
     retried: {limit: 1h, success: [client-logged-in-by-browser], once: true}
-    meaning: Such an identity gets its services only after the user logs in to the identity provider in a browser.
+    meaning: The identity gets its services only after the user logs in to the identity provider in a browser.
     causes:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:

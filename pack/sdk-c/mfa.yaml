@@ -75,7 +75,9 @@ signatures:
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has
       MFA settings meant for people.
     retried: {limit: 1h, once: true}
-    meaning: Such an identity gets its services only after the user submits a code, having enrolled in MFA if necessary.
+    meaning: >-
+      The identity gets its services only after the user submits a code. A user who has not enrolled in MFA must do that
+      first.
     resolved-meaning: The identity had no services while it was waiting for a code.
     causes:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.

@@ -78,7 +78,7 @@ signatures:
       - client version error accessing api endpoint '%s' # zrok/environment/env_v0_4/api.go, from 1.0.1
       - does not match any accepted patterns; please visit # zrok/controller/version.go
       - 'expected a ''%s'' version, received: ''%s''' # zrok, 0.4 to 1.0
-    meaning: zrok checks its version with the API before it sends a request, so the command stopped there.
+    meaning: zrok checks its version with the API before it sends a request, and stops if that check fails.
     causes:
       - cause: >-
           The client version does not match the instance. zrok 2 uses `api-v2.zrok.io`, and zrok 1 uses
