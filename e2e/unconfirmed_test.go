@@ -33,7 +33,7 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	namesReset := func(st diagnosis.Step) bool {
 		return strings.HasPrefix(st.Do, "If confirmed, ") && strings.Contains(st.Do, "reset") && st.Command == "" && st.Danger != ""
 	}
-	if !strings.HasPrefix(d.Cause, "If confirmed") || !slices.ContainsFunc(d.Remediation, namesReset) {
+	if strings.Contains(d.Summary+d.Cause, "confirmed") || !slices.ContainsFunc(d.Remediation, namesReset) {
 		t.Errorf("cause %q, steps %+v", d.Cause, d.Remediation)
 	}
 }
@@ -68,7 +68,7 @@ func TestUnconfirmed_UsersRule(t *testing.T) {
 	}
 	_, out, errOut := runZlog(t, nameNotUnique, "--rules", name)
 	for _, want := range []string{
-		`The problem may be "The cache is corrupt"`, "not confirmed", "1. Confirm", "2. If confirmed, delete it",
+		`The problem may be "The cache is corrupt"`, "unconfirmed", "1. Confirm", "2. If confirmed, delete it",
 		"zlog rules show site-x",
 	} {
 		if !strings.Contains(out, want) || strings.Contains(out, "rm cache") {

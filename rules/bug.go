@@ -60,12 +60,12 @@ func (b *Bug) NearestFix(version string) string {
 	return best
 }
 
-// DescribeCauseAndFix says that a line is, or may be, caused by the bug, and which versions fix it. version may be
-// unknown.
+// DescribeCauseAndFix says that a line is caused by the bug or only matches it, and which versions fix it. version may
+// be unknown.
 func (b *Bug) DescribeCauseAndFix(version string) string {
 	verb := "is"
 	if !b.Explains(version) {
-		verb = "may be"
+		verb = "matches"
 	} else if !b.IsConclusive() { // the version has the bug, but the line has other causes too
 		verb = "is probably"
 	}

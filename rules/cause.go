@@ -21,6 +21,8 @@ type Cause struct {
 	After       []string `yaml:"after" json:"after,omitempty"`               // changes that make it the most likely
 	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
 	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the logs at hand confirm the cause
+	// ResolvedMeaning replaces a confirmed Cause once the problem is resolved.
+	ResolvedMeaning string `yaml:"resolved-meaning" json:"-"`
 
 	Stage   string `yaml:",stage" json:"-"`   // use if: {state: STAGE-fails}
 	Assumes string `yaml:",assumes" json:"-"` // use if: {state: NAME}
@@ -252,10 +254,4 @@ func (l *LineContext) classifyCauses(list []Cause) (confirmed, possible []Cause)
 		}
 	}
 	return confirmed, possible
-}
-
-// CheckIsInstruction reports whether the check of the cause tells the reader what to do, rather than what to observe.
-func (c *Cause) CheckIsInstruction() bool {
-	verb, _, _ := strings.Cut(c.Check, " ")
-	return verb == "run" || verb == "compare"
 }

@@ -138,7 +138,7 @@ func (s *Set) isCaptureUsed(sig *Signature, name string, uses captureUses) bool 
 	}
 	texts := append(signatureTexts(sig), sig.Remedy.Get())
 	for _, c := range sig.Causes.Get() {
-		texts = append(texts, c.Cause, c.Check, c.Headline)
+		texts = append(texts, c.Cause, c.ResolvedMeaning, c.Check, c.Headline)
 	}
 	own := map[string]bool{}
 	addWords(own, placeholderNames(strings.Join(texts, " "))...)

@@ -29,6 +29,8 @@ type Meaning struct {
 	SeeAlso      string
 	References   []string
 
+	Narrator Narrator // continues the paragraph that Summary begins
+
 	RepairsConfirmedCause bool // the logs confirm a cause of the signature, and Steps repair it
 }
 
@@ -126,7 +128,7 @@ func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
 // Describe combines a signature and a reason, either of which may be nil. Only one of them supplies the steps; see
 // chooseAdviser.
 func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
-	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
+	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info, Narrator: Narrator{Resolved: at.Resolved}}
 	if sig != nil {
 		unit := s.unitIn(sig, at.Text)
 		at.operation = sig.Operation
@@ -136,7 +138,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	at.set, at.value = s, value
 	namesCause := false // the reason does
 	if r != nil {
-		m.Title, m.Summary, m.SeeAlso = Capitalize(r.Summary), r.Meaning.Get(), r.SeeAlso.Get()
+		m.Title, m.SeeAlso = Capitalize(r.Summary), r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
 		steps, _ := at.selectSteps(at.withoutServiceSteps(at.offered(r.Steps.Get())), lineAdvice)
 		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
@@ -148,6 +150,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		}
 	}
 	if sig == nil {
+		m.summarize(r, value)
 		return m
 	}
 	m.Severity, m.HarmlessNote, m.References = sig.Severity, sig.HarmlessNote, sig.References
@@ -158,17 +161,17 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	m.SeeAlso = sig.SeeAlso.Get()
 	confirmed, possible := at.causesOf(sig)
 	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
-		m.Summary = ""
+		r = nil
 		at.settle(string(ErrorUnknown), logic.No)
 	}
-	m.Summary = sig.summary(m.Summary, at.Resolved, value)
+	m.summarize(r, value)
 	if words := at.wordsOfUnprovenBug(sig); words != "" {
 		writer := cmp.Or(s.ComponentNoun(at.Kind, at.program, ""), "process")
 		if at.Anonymous {
 			writer = "process"
 		}
 		m.Title = fmt.Sprintf(`%s logged "%s"`, Capitalize(writer), words)
-		m.Summary = "The message does not show its cause. One possibility: " + asSentence(sig.Title) + " " + m.Summary
+		m.Summary = fmt.Sprintf(`One cause of this message is "%s". %s`, sig.Title, m.Summary)
 	}
 	if sig.Bug != nil {
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
@@ -179,17 +182,14 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 	return m
 }
 
-// summary returns the meaning of s, followed by that of its error, in the tense that suits the incident.
-func (sig *Signature) summary(ofError string, resolved bool, value ValueFunc) string {
-	meaning := Fill(sig.Meaning.Get(), value)
-	switch {
-	case resolved && sig.ResolvedMeaning != "":
-		meaning, ofError = Fill(sig.ResolvedMeaning, value), textutil.Retell(ofError)
-	case resolved && sig.Bug == nil: // a bug outlasts its incident
-		meaning = textutil.Retell(meaning)
-		ofError = textutil.RetellAfter(meaning, ofError)
+// summarize sets the summary of m: the meaning of its signature, followed by that of a reason, which may be nil.
+func (m *Meaning) summarize(r *Reason, value ValueFunc) {
+	if sig := m.Signature; sig != nil {
+		m.Summary = Fill(m.Narrator.Tell(sig.Meaning.Get(), sig.ResolvedMeaning), value)
 	}
-	return strings.TrimSpace(meaning + " " + ofError)
+	if r != nil {
+		m.Summary = strings.TrimSpace(m.Summary + " " + m.Narrator.Tell(r.Meaning.Get(), r.ResolvedMeaning))
+	}
 }
 
 // NamesCause reports whether an error of this class says what is wrong, and not only that a connection failed.
@@ -252,7 +252,8 @@ func SplitCauses(m *Meaning) (cause string, others []diagnosis.AlternativeCause)
 	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })
 	for i, c := range m.Causes {
 		if i == confirmed {
-			cause = asSentence(c.Cause)
+			narrator := m.Narrator
+			cause = narrator.Tell(asSentence(c.Cause), c.ResolvedMeaning)
 		} else {
 			others = append(others, diagnosis.AlternativeCause{Cause: Capitalize(c.Cause), Check: c.Check})
 		}

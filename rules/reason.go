@@ -20,6 +20,8 @@ type Reason struct {
 	SeeAlso Lazy[string]            `yaml:"see-also,beside"` // similar errors and how they differ
 	Causes  Lazy[[]Cause]           `yaml:"causes"`
 	Steps   Lazy[[]RemediationStep] `yaml:"steps"`
+	// ResolvedMeaning replaces Meaning once the problem is resolved.
+	ResolvedMeaning string `yaml:"resolved-meaning" json:",omitempty"`
 
 	pos position
 }

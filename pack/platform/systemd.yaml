@@ -32,7 +32,8 @@ signatures:
         run-on: the host
 
   - id: service-restarts-endlessly
-    title: Service keeps exiting and restarting
+    title: Service exited and was restarted
+    headline: Service keeps exiting and restarting
     category: deployment
     severity: error
     symptom: true

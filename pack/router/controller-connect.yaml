@@ -83,7 +83,7 @@ signatures:
         for: [not eof or lookup or answered, connect-fails, any]
       - repair: >-
           If the controller is running but unreachable, open its port in the firewall. If it has moved, correct
-          `ctrl.endpoint` and the router's saved endpoints file.
+          `ctrl.endpoint` and {node.endpointsFile|the router's saved endpoints file}, which overrides it.
         for: [not eof or lookup or answered, connect-fails, any]
         risky: true
       - investigate: Find out why the controller rejected the connection.

@@ -87,6 +87,8 @@ signatures:
       - {msg: {prefix: '{quote:endpoints-loading}'}}
       - {msg: {prefix: "cached data model file set to: "}}
       - {msg: '{quote:model-cache-loaded}'}
+    capture:
+      endpointsFile: {field: msg, regex: 'endpoints from \[(.+)\]'}
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/router.go:940","level":"info","msg":"loading controller endpoints from [/ziti-router/endpoints.yml]","time":"2026-02-11T07:00:01.204Z"}'

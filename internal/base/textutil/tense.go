@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// pastFrame introduces a text whose verbs cannot be changed safely.
-const pastFrame = "At the time: "
-
 var (
 	// proseWord matches a word with the space after it. Quoted text is part of one word, so that it never changes.
 	proseWord = regexp.MustCompile("(?:\"[^\"]*\"|`[^`]*`|\\([^)]*\\)|\\S)+\\s*")
 	// stillTrue matches a sentence about the logs themselves, a requirement, or the time since the incident.
 	stillTrue = regexp.MustCompile(
 		`^The (error|message) |\b(requires|must|since|now|shows?|says?|means|suggests|recovered)\b`)
+	tenseless   = LazyRegexp("\"[^\"]*\"|`[^`]*`|\\{[^}]*\\}")
+	presentWord = LazyRegexp(
+		`\b(is|are|has|have|does|do|can|cannot|will|may|must|now|(fail|keep|need|reject|remain|stay)s?)\b`)
 
 	irregularPast = strings.Fields("was were had could Could did became began fell found gave got kept left lost " +
 		"made met ran saw sent shut took went wrote")
@@ -40,48 +40,20 @@ func PastTense(title string) string {
 	return title
 }
 
-// Retell makes a text about a fault fit one that is over. The first sentence states the fault. The others describe the
-// product, and stay as they are unless they say what cannot be done.
-func Retell(text string) string {
-	var out strings.Builder
-	for words := proseWord.FindAllString(text, -1); len(words) > 0; {
-		n := 1 + slices.IndexFunc(words, func(w string) bool { return strings.HasSuffix(w, ". ") })
-		if n == 0 {
-			n = len(words)
+// IsPast reports whether every clause of a text is evidently in the past tense. Quotations and placeholders have no
+// tense.
+func IsPast(text string) bool {
+	for sentence := range strings.SplitSeq(tenseless().ReplaceAllString(text, "_"), ". ") {
+		if strings.Trim(sentence, "_. ") == "" {
+			continue
 		}
-		sentence, isFirst := strings.Join(words[:n], ""), out.Len() == 0
-		if (isFirst || strings.Contains(sentence, " cannot ")) && !stillTrue.MatchString(sentence) {
-			clauses := splitClauses(words[:n])
-			if past, ok := pastSentence(clauses); ok {
-				sentence = past
-			} else if isFirst && isPresent(clauses) {
-				return pastFrame + text
-			}
+		clauses := splitClauses(proseWord.FindAllString(sentence, -1))
+		mayBePresent := func(clause []string) bool { return !isPastClause(clause) }
+		if presentWord().MatchString(sentence) || slices.ContainsFunc(clauses, mayBePresent) {
+			return false
 		}
-		out.WriteString(sentence)
-		words = words[n:]
 	}
-	return out.String()
-}
-
-// RetellAfter is Retell for a text that continues a paragraph, which needs only one frame.
-func RetellAfter(paragraph, text string) string {
-	if strings.Contains(paragraph, pastFrame) {
-		return strings.TrimPrefix(Retell(text), pastFrame)
-	}
-	return Retell(text)
-}
-
-// isPresent reports whether a sentence begins with an auxiliary verb in the present tense, or has a word that may be
-// another such verb, and none in the past tense.
-func isPresent(clauses [][]string) bool {
-	isAuxiliary := func(w string) bool { return pastAuxiliaries[bareWord(w)] != "" }
-	if slices.ContainsFunc(clauses, isPast) {
-		return !isPast(clauses[0]) && slices.ContainsFunc(clauses[0], isAuxiliary)
-	}
-	return slices.ContainsFunc(slices.Concat(clauses...), func(w string) bool {
-		return isAuxiliary(w) || strings.HasSuffix(bareWord(w), "s")
-	})
+	return true
 }
 
 // bareWord returns a match of proseWord without its punctuation.
@@ -123,7 +95,7 @@ func pastSentence(clauses [][]string) (string, bool) {
 				clause[i] = past + clause[i][len(w):]
 			}
 		}
-		if !isPast(clause) {
+		if !isPastClause(clause) {
 			return "", false
 		}
 		out = append(out, clause...)
@@ -131,8 +103,8 @@ func pastSentence(clauses [][]string) (string, bool) {
 	return strings.Join(out, ""), true
 }
 
-// isPast reports whether the first recognizable verb of a clause is in the past tense.
-func isPast(clause []string) bool {
+// isPastClause reports whether the first recognizable verb of a clause is in the past tense.
+func isPastClause(clause []string) bool {
 	for i := range clause {
 		w, _, _ := strings.Cut(bareWord(clause[i]), " ")
 		isAdjective := i == 0 || slices.Contains(determiners, strings.ToLower(bareWord(clause[i-1])))

@@ -22,22 +22,19 @@ func TestPastTense(t *testing.T) {
 	}
 }
 
-func TestRetell(t *testing.T) {
-	for text, want := range map[string]string{
-		"": "",
-		"The key is old, so signed tokens do not work.":     "The key was old, so signed tokens did not work.",
-		"The token does not have the claim that is needed.": "The token did not have the claim that is needed.",
-		"The disk is full. Logs are kept. It cannot start.": "The disk was full. Logs are kept. It could not start.",
-		"It cannot dial (host is down): network is down.":   "It could not dial (host is down): network is down.",
-		"The router is up and rejects dials.":               "At the time: The router is up and rejects dials.",
-		"Every intercepted name fails.":                     "At the time: Every intercepted name fails.",
-		"The router logged `token is expired`.":             "",
-		"The host, or a firewall, rejected the dials.":      "",
-		"Dials were refused, as they are when it is down.":  "",
-		"The router has since started.":                     "",
+func TestIsPast(t *testing.T) {
+	for text, want := range map[string]bool{
+		"":                                      true,
+		"The router logged `token is expired`.": true,
+		"{node} stopped logging. {voter-count}": true,
+		"The disk was full, so it could not start.": true,
+		"The login failed. It has no services.":     false,
+		"The login failed, so dials time out.":      false,
+		"The login failed: the token is invalid.":   false,
+		"Every intercepted name times out.":         false,
 	} {
-		if got := Retell(text); got != cmp.Or(want, text) {
-			t.Errorf("%q became %q", text, got)
+		if got := IsPast(text); got != want {
+			t.Errorf("IsPast(%q) = %v", text, got)
 		}
 	}
 }

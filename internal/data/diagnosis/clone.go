@@ -27,7 +27,7 @@ func (r *Result) Clone() *Result {
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
 		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer
-		c.SummaryAt = d.SummaryAt
+		c.SummaryAt, c.HeadlineLacksStatus = d.SummaryAt, d.HeadlineLacksStatus
 		if d.Dial != nil {
 			copy(c.Dial.Path, d.Dial.Path)
 		}

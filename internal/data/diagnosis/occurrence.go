@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strings"
 	"time"
 )
 
@@ -33,7 +32,7 @@ func (d *Diagnosis) TitleOfAll() string { return cmp.Or(d.SharedTitle, d.Headlin
 // TitleOf returns the title of one occurrence of d, without its status. The headline describes only the reported one.
 func (d *Diagnosis) TitleOf(o *Occurrence) string {
 	if d.Headline != "" && (len(d.Occurrences) < 2 || o.From.Equal(d.From.Time) && !d.IsOnSchedule()) {
-		return strings.TrimPrefix(d.Headline, "Resolved: ")
+		return d.Headline
 	}
 	return cmp.Or(o.Title, d.Title)
 }

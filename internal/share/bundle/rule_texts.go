@@ -33,7 +33,7 @@ func ruleSentences(set *rules.Set) []string {
 	add := func(causes []rules.Cause, more ...string) {
 		texts = append(texts, more...)
 		for _, c := range causes {
-			texts = append(texts, c.Cause, c.Check, c.Headline)
+			texts = append(texts, c.Cause, c.ResolvedMeaning, c.Check, c.Headline)
 		}
 	}
 	for _, d := range set.Diagnoses {
@@ -57,7 +57,7 @@ func ruleSentences(set *rules.Set) []string {
 		add(f.Causes.Get(), f.Title, f.Claim, f.Headline, f.ResolvedHeadline, f.Summary, f.ResolvedSummary)
 	}
 	for _, r := range set.Reasons() {
-		add(r.Causes.Get(), r.Summary, r.Meaning.Get())
+		add(r.Causes.Get(), r.Summary, r.Meaning.Get(), r.ResolvedMeaning)
 	}
 	for _, r := range set.Recipes() {
 		add(nil, r.Title, r.Summary)

@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	"zlog/internal/base/textutil"
@@ -77,16 +76,17 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	e.Key, e.Note = true, "the cause"
 	d.Clues = append(d.Clues, e)
 
-	failure := strings.TrimPrefix(d.Headline, "Resolved: ")
+	ensureHeadline(d)
 	cause := fillComplete(sig.Headline, func(string) string { return withKinds(c.Scope.Rules, c.Incident.CauseOn) },
 		func(string) []string { return c.Incident.CauseOn.Names() })
-	d.Headline = cmp.Or(cause, sig.Title) + "; " + diagnosis.LowerFirstWord(cmp.Or(failure, d.Title))
+	d.Headline = cmp.Or(cause, sig.Title) + "; " + diagnosis.LowerFirstWord(d.Headline)
 	when := "as the failures began"
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"
 	}
 	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
-	d.Summary = textutil.AppendSentence(logged, rules.Fill(sig.Meaning.Get(), line.Capture))
+	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
+	d.Summary, d.Quotation = textutil.AppendSentence(logged, rules.Fill(meaning, line.Capture)), ""
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	subject := func(name string) string {

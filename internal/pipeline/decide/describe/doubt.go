@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
@@ -36,10 +37,22 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		advice.IsNotice = true
 	case succeededLater(c):
 		advice.Retried = true
-		d.Cause = strings.TrimSpace(d.Cause + " A later line shows that a retry succeeded.")
+		d.Headline = textutil.PastTense(d.Title) + " (a retry succeeded)"
+		return
 	case !isNotice:
 		d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
 	}
+	if c.Scope.Excerpt != nil && isOftenHarmless(c) {
+		d.Headline = "Often harmless: " + d.Title
+	}
+}
+
+// isOftenHarmless reports whether healthy systems log the lines of c, and its rule rates them as a warning at most.
+func isOftenHarmless(c *finding.Linked) bool {
+	if c.Signature.HarmlessNote == "" || endsInExit(c) {
+		return false
+	}
+	return c.Signature.Severity.Rank() <= diagnosis.Warning.Rank()
 }
 
 // succeededLater reports whether the node that logged the last line of c then logged a success of the same operation.

@@ -23,9 +23,9 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	text := c.Scope.Rules.FaultText(fault.ID)
 	summary := cmp.Or(pick(c, "", text.ResolvedSummary), text.Summary)
 	steps := text.Steps.Get()
-	d.Headline = headline
+	d.Headline, d.HeadlineLacksStatus = headline, false
 	if fault.Reason != nil && summary == "" {
-		summary = fault.Reason.Meaning.Get()
+		summary = narratorOf(c).Tell(fault.Reason.Meaning.Get(), fault.Reason.ResolvedMeaning)
 		steps = fault.Reason.Steps.Get()
 		if c.Kind == finding.Signature {
 			summary = d.Summary
@@ -35,7 +35,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	if summary != d.Summary {
-		d.Summary = upperKind(rules.Fill(agree(summary, faultLists(c)), value))
+		d.Summary, d.Quotation = upperKind(rules.Fill(agree(summary, faultLists(c)), value)), ""
 	}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{

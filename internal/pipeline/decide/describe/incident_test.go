@@ -59,7 +59,7 @@ func TestFindings_Headline(t *testing.T) {
 		{"a single log has no name", described("named@r1 0 peer=c1", incident()).Headline, ""},
 		{"nor has standard input", fillComplete("{node} failed", func(string) string { return diagnosis.ThisNode }, nil), ""},
 		{"values by kind of target", fillComplete("{services} at {servers}: {error}", incidentValues(linked("failed 0 peer=s1; failed 1 peer=b1"+refused, incident())), nil), "s1 at b1: refused"},
-		{"the target is the place", headline("failed@r1 0 peer=c1", resolved), "Resolved: Failure (c1)"},
+		{"the target is the place", headline("failed@r1 0 peer=c1", resolved), "Failure (c1)"},
 		{"unless it is a backend", headline("failed@r1 0 peer=b1"), "Failure (r1)"},
 		{"or the failure is the node's own", headline("failed 0 peer=r1", func(c *finding.Linked) { c.Incident.Lead().Own = true }), "Failure (c1)"},
 		{"or a rule about the cluster", headline("failed 0 peer=c2 layer=raft", plain), "Fault (c1)"},

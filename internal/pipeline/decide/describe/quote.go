@@ -49,7 +49,6 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Nod
 	default:
 		d.Quotation = quotation(who, program, f.Error, ev.Text)
 	}
-	d.Summary = strings.TrimSpace(d.Quotation + " " + d.Summary)
 	d.Error = f.Error
 	ev.Key = ev.Key || d.Quotation != "" &&
 		!slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return e.Key })
@@ -70,13 +69,19 @@ func quoteUnknownError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 		return
 	}
 	unknown := set.UnknownErrorIn(set.Signature(ev.Signature), e)
-	rest := strings.TrimSpace(strings.Replace(d.Summary, d.Quotation, "", 1))
-	if unknown == "" || strings.Contains(cmp.Or(d.Headline, d.Title)+rest, unknown) {
+	if unknown == "" || strings.Contains(cmp.Or(d.Headline, d.Title)+d.Summary, unknown) {
 		return
 	}
 	who, program := writerOf(set, nodes, ev, e)
 	d.Quotation, d.QuoteWhole = quotation(who, program, unknown, ev.Text), true
-	d.Summary, d.Error = strings.TrimSpace(d.Quotation+" "+rest), unknown
+	d.Error = unknown
+}
+
+// openWithQuotation puts the quotation of d before its summary, which must be complete.
+func openWithQuotation(d *diagnosis.Diagnosis) {
+	if d.Quotation != "" {
+		d.Unquoted, d.Summary = d.Summary, strings.TrimSpace(d.Quotation+" "+d.Summary)
+	}
 }
 
 // restsOnKnownError reports whether c correlates several messages, one of which has a known error.

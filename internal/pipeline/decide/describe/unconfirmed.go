@@ -2,9 +2,11 @@ package describe
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -13,7 +15,6 @@ import (
 type uncertainty struct {
 	// before and after enclose a headline. They fit both a sentence and a noun phrase, since a title can be either.
 	before, after string
-	unproven      bool   // the rule's own explanation is in doubt
 	check         string // the step that settles it, if the rule has none
 }
 
@@ -24,7 +25,7 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 	if d.Confidence != diagnosis.Possible || c.Kind == finding.Unknown {
 		return nil
 	}
-	guess := &uncertainty{before: `The problem may be "`, after: `"`, unproven: true, check: checkFullLogs}
+	guess := &uncertainty{before: `The problem may be "`, after: `"`, check: checkFullLogs}
 	isGuess := c.Kind == finding.Check || c.Kind == finding.Rule && c.Best.Variant.Confidence == diagnosis.Possible
 	switch bug := suspectedBug(c); {
 	case isGuess && c.Rule != nil && c.Rule.Symptom, c.Bugs.RuledOut: // the failure itself is a fact
@@ -46,7 +47,7 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 		return &uncertainty{after: " (may be temporary)", check: "Confirm that the error still appears in the log."}
 	}
 	return &uncertainty{ // the text was pasted without the rest of its line
-		after: " (the full log may show otherwise)", unproven: true,
+		after: " (the full log may show otherwise)",
 		check: "Confirm the diagnosis by running zlog on the full log or output that contains this message.",
 	}
 }
@@ -60,7 +61,7 @@ func suspectedBug(c *finding.Linked) *rules.Signature {
 	return sig
 }
 
-// qualifyUnconfirmed keeps the headline, summary and cause of an unconfirmed finding from stating it as a fact.
+// qualifyUnconfirmed hedges the headline of an unconfirmed finding. The summary does not repeat the doubt.
 func qualifyUnconfirmed(d *diagnosis.Diagnosis, c *finding.Linked) {
 	open := uncertaintyOf(d, c)
 	if open == nil {
@@ -77,21 +78,21 @@ func qualifyUnconfirmed(d *diagnosis.Diagnosis, c *finding.Linked) {
 	if d.SharedTitle != "" {
 		d.SharedTitle = open.enclose(d.SharedTitle)
 	}
-	switch {
-	case !open.unproven:
-	case !isQualified:
-		rest, isQuoted := strings.CutPrefix(d.Summary, d.Quotation)
-		d.Summary = "The following is possible, but not confirmed. " + strings.TrimSpace(rest)
-		if isQuoted {
-			d.Summary = strings.TrimSpace(d.Quotation + " " + d.Summary)
-		}
-	case d.EstablishedCause() != "":
-		d.Cause = "If confirmed: " + d.Cause
-	}
 }
 
-// enclose qualifies a headline, and leaves its status in front.
-func (u *uncertainty) enclose(headline string) string {
-	claim := strings.TrimPrefix(headline, "Resolved: ")
-	return strings.TrimSuffix(headline, claim) + u.before + claim + u.after
+func (u *uncertainty) enclose(headline string) string { return u.before + headline + u.after }
+
+// endsInExit reports whether a process exited abnormally with one of the lines of c, or just after it.
+func endsInExit(c *finding.Linked) bool {
+	return slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+		if m.Level == event.LevelFatal {
+			return true
+		}
+		node := c.Scope.History.Node(m.Node)
+		if node == nil {
+			return false
+		}
+		run := node.LifetimeAt(m.At)
+		return run != nil && run.CrashLine() != nil && run.CrashLine().At.Sub(m.LastAt) <= event.Nearby
+	})
 }

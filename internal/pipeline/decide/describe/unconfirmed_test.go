@@ -40,13 +40,13 @@ func TestFindings_Unconfirmed(t *testing.T) {
 		return One(linked(log, excerpt, func(c *finding.Linked) { c.Confidence = diagnosis.Possible }), nil).Advice.HowToConfirm
 	}
 	check(t, []row{
-		{"a guess", hedged("failed 0", rule("Fault", false), excerpt), "[headline summary]"},
+		{"a guess", hedged("failed 0", rule("Fault", false), excerpt), "[headline]"},
 		{"a symptom is a fact", hedged("failed 0", rule("Fault", true)), "[headline]"},
-		{"the title hedges already", hedged("failed 0", rule("It may be down", false)), "[cause]"},
+		{"the title hedges already", hedged("failed 0", rule("It may be down", false)), "[]"},
 		{"a sure rule in an excerpt", hedged("failed 0", asRule("quorum"), excerpt), "[headline]"},
 		{"an error that may pass", hedged("failed 0"+refused, excerpt), "[headline]"},
 		{"one that no restart causes", hedged("failed 0 | has expired", excerpt), "[]"},
-		{"a pasted fragment", hedged("failed 0"), "[headline summary]"},
+		{"a pasted fragment", hedged("failed 0"), "[headline]"},
 		{"an unknown message offers no diagnosis", hedged("failed 0 | odd", asUnknown), "[]"},
 		{"an open error can be confirmed", howToConfirm("failed 0"+refused) != "", true},
 		{"a suspected bug is compared with its report", strings.Contains(howToConfirm("suspect 0"+refused), "a/b#4"), true},

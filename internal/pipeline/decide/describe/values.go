@@ -33,6 +33,12 @@ func ownValue(c *finding.Linked, name string) string {
 		if n.StatesRouterID && !n.HasController {
 			return n.RouterID
 		}
+	case "endpointsFile":
+		for _, m := range slices.Backward(c.Scope.Matches) {
+			if m.Node == n.Name && m.Capture(name) != "" {
+				return m.Capture(name)
+			}
+		}
 	case "configuration":
 		if run := n.LastLifetime(); run != nil && run.StartLine() != nil {
 			return c.Scope.Rules.ConfigurationIn(run.StartLine().Text)

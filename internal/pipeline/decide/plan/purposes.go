@@ -65,29 +65,18 @@ func (d *draft) selectForResolved() {
 	}
 }
 
-// checkForRecurrence returns a step for the next occurrence: the check with which the plan begins or, failing that, the
-// one of the confirmed cause.
+// checkForRecurrence returns the check with which the plan begins, if any, as a step for the next occurrence.
 func (d *draft) checkForRecurrence() []diagnosis.Step {
 	steps := slices.DeleteFunc(slices.Clone(d.Remediation), withPurpose(diagnosis.ToRestore))
-	for _, st := range slices.Concat(steps[:min(1, len(steps))], d.checkOfCause()) {
-		if st.Purpose == diagnosis.ToCheck && st.Recipe == nil && !st.Conditional {
-			st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
-			return []diagnosis.Step{st}
-		}
-	}
-	return nil
-}
-
-// checkOfCause returns the check of a signature's confirmed cause, if that is an instruction and not an observation.
-func (d *draft) checkOfCause() []diagnosis.Step {
-	m := d.Advice.Meaning
-	if m == nil || d.Advice.Fault != nil || len(m.Causes) == 0 || !m.Causes[0].Confirmed {
+	if len(steps) == 0 {
 		return nil
 	}
-	if !m.Causes[0].CheckIsInstruction() {
+	st := steps[0]
+	if st.Purpose != diagnosis.ToCheck || st.Recipe != nil || st.Conditional {
 		return nil
 	}
-	return []diagnosis.Step{{Do: m.Causes[0].Check, Purpose: diagnosis.ToCheck}}
+	st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
+	return []diagnosis.Step{st}
 }
 
 // namesCause reports whether the answer says what was wrong, and not only what failed.

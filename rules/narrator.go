@@ -1,0 +1,28 @@
+package rules
+
+import "zlog/internal/base/textutil"
+
+// GeneralMeaning introduces the texts of a resolved incident that were written for a current one.
+const GeneralMeaning = "What the error means:"
+
+// A Narrator chooses the texts of one paragraph by the status of its incident. It never rewords them.
+type Narrator struct {
+	Resolved bool
+
+	isGeneral bool // the paragraph has turned from the incident to what its error means
+}
+
+// Tell returns the next text of the paragraph. A resolved incident gets the text that was written for it. Without one,
+// a text that might describe a current fault is introduced as the general meaning of the error.
+func (n *Narrator) Tell(current, resolved string) string {
+	switch {
+	case !n.Resolved, n.isGeneral:
+		return current
+	case resolved != "":
+		return resolved
+	case textutil.IsPast(current):
+		return current
+	}
+	n.isGeneral = true
+	return GeneralMeaning + " " + current
+}
