@@ -90,6 +90,8 @@ signatures:
     meaning: >-
       The certificate is trusted, but this controller knows no identity that has it. `fingerprint` is its SHA-1 hash, in lower
       case without colons.
+    resolved-meaning: >-
+      The certificate was trusted, but this controller knew no identity that had it, so it issued no API session.
     causes:
       - cause: The identity was deleted or re-enrolled elsewhere, and an old identity file is still in use.
         check: >-

@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: dial-service-no-terminators
     title: Service has no terminators
+    resolved-headline: 'Dials to {services} failed for {duration}: there were no terminators'
     category: circuits
     severity: error
     program: controller
@@ -122,6 +123,7 @@ signatures:
   - id: dial-hosting-router-offline
     aliases: [router-offline-terminator]
     title: Service has no online terminators
+    resolved-headline: 'Dials to {services} failed for {duration}: no terminator was online'
     category: circuits
     severity: error
     program: controller
@@ -135,6 +137,9 @@ signatures:
     meaning: >-
       Dials fail because every terminator for the service is on a router that is not connected to this controller, or
       to which the error reports no route.
+    resolved-meaning: >-
+      Every terminator for the service was on a router that was not connected to this controller, or to which it had no
+      route.
     causes:
       - cause: The terminating router is down or has lost its control channel.
         check: >-
@@ -191,6 +196,8 @@ signatures:
     meaning: >-
       The initiating and terminating routers are online, but no usable path connects them, so dials fail. The error
       lists one pair of router IDs per terminator.
+    resolved-meaning: >-
+      The initiating and terminating routers were online, but no usable path connected them, so dials failed.
     causes:
       - cause: Neither router has a link listener that the other can reach, and no public router connects them.
         check: run `ziti fabric list links` and `ziti fabric list routers 'limit none'`.

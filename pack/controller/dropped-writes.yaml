@@ -29,6 +29,10 @@ diagnoses:
     summary: >-
       The restored database kept the Raft index of its backup, {ahead.index}, while the cluster's Raft log was at
       {ahead.applied}.
+    resolved-summary: >-
+      The restored database kept the Raft index of its backup, {ahead.index}, while the cluster's Raft log was at
+      {ahead.applied}. The controller skipped the entries in between, so the API reported success for changes that were
+      never stored. This is a bug in 2.0.3 and 2.0.4.
     cause: >-
       The controller skips every entry up to the index in its database, so the API reports success for changes that
       are never stored. This is a bug in 2.0.3 and 2.0.4.

@@ -70,6 +70,7 @@ signatures:
 
   - id: leaderless-threshold
     title: Controller has no leader
+    resolved-headline: '{subject|The controller} had no leader for {duration}'
     category: raft
     severity: critical
     program: controller

@@ -85,6 +85,9 @@ signatures:
       Entries `from` through `to` conflicted with the leader's and were deleted. This is harmless if they were
       uncommitted. Any that were already applied remain in the database, which then silently diverges from the
       leader's.
+    resolved-meaning: >-
+      Entries `from` through `to` conflicted with the leader's and were deleted. This was harmless if they were
+      uncommitted. Any that had been applied were not removed from the database.
     causes:
       - A former leader had uncommitted writes, in which case `from` is above its highest applied index.
       - >-

@@ -172,6 +172,9 @@ signatures:
     meaning: >-
       The tunneler logs this error (ERR_ABRT) when a dial gets no response for about 40 seconds, and also after a failed
       write or an expired TCP keepalive. The local application loses its connection.
+    resolved-meaning: >-
+      Local applications lost their connections. The tunneler logs this error (ERR_ABRT) when a dial gets no response
+      for about 40 seconds, and also after a failed write or an expired TCP keepalive.
     causes:
       - cause: The client is not connected to an edge router, or loses packets on the way to it.
         check: look for `{quote:edge-lost}` in this log.

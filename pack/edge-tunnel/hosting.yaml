@@ -83,10 +83,12 @@ signatures:
         if: {text: [NOT_FOUND, UNAUTHORIZED]}
       - id: no-edge-routers
         cause: The policies give the identity and the service no edge router in common.
+        resolved-meaning: The policies gave the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor services -q`, and find the service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: controller-unavailable
         cause: The controller is not responding.
+        resolved-meaning: The controller did not respond.
         if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
       - repair: >-
@@ -174,6 +176,7 @@ signatures:
     causes:
       - id: connection-refused
         cause: The connections were rejected, as they are when no server is listening.
+        resolved-meaning: The connections were rejected, as they are when no server is listening.
         check: run `ss -ltn` on the server.
         if: {text: [connection refused], state: [connect-fails, server-down]}
       - id: connection-timed-out
@@ -280,6 +283,7 @@ signatures:
 
   - id: host-address-not-allowed
     title: Service's host config does not allow the requested connection
+    resolved-headline: The host config of {services} did not allow the requested connections for {duration}
     category: clients
     severity: error
     program: edge-tunnel
@@ -296,6 +300,9 @@ signatures:
       rejected-port: {field: msg, regex: 'port \D?(\d+)\D? is not in'}
     meaning: >-
       The hosting tunneler rejected the dial because of its destination address, port, protocol or source address.
+    resolved-meaning: >-
+      The dials reached the hosting tunneler, which rejected their destination address, port, protocol or source
+      address.
     causes:
       - cause: The intercept config covers more than the host config allows.
         check: compare the service's configs with the message.

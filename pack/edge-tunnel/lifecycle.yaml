@@ -305,6 +305,7 @@ diagnoses:
     summary: >-
       The tunneler found {wait.file|its identity file}, but logged neither that it loaded nor an error. Without an
       identity, a tunneler cannot dial or host services.
+    resolved-summary: The tunneler found its identity file, but could not dial or host services until it had loaded it.
     remedy:
       - check: Check that the identity file is complete, and that the tunneler's user can read it.
         command: sudo --user=ziti jq .ztAPI {wait.file|the identity file}

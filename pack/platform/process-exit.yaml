@@ -483,6 +483,9 @@ diagnoses:
     kind: fault
     severity: error
     summary: '{node} received a snapshot and exited, as it must in order to load one. Its log ends there.'
+    resolved-summary: >-
+      {node} received a snapshot and exited in order to load it. The exit status was 0, after which a unit with
+      `Restart=on-failure` does not restart.
     cause: The exit status is 0, so a unit with `Restart=on-failure` does not start it again.
     remedy:
       - restore: Start the controller.
@@ -520,6 +523,9 @@ diagnoses:
     summary: >-
       {nodes} stopped logging abruptly. A normal stop or a panic leaves a message in the log, whereas SIGKILL, an OOM
       kill and a host failure do not.
+    resolved-summary: >-
+      {nodes} stopped logging abruptly. A normal stop or a panic would have left a message in the log, whereas SIGKILL,
+      an OOM kill and a host failure do not.
     remedy:
       - investigate: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl _TRANSPORT=kernel --grep oom; last -x reboot

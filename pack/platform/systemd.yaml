@@ -34,6 +34,7 @@ signatures:
   - id: service-restarts-endlessly
     title: Service exited and was restarted
     headline: Service keeps exiting and restarting
+    resolved-headline: Service kept exiting and restarting for {duration}
     category: deployment
     severity: error
     symptom: true
@@ -47,6 +48,8 @@ signatures:
     meaning: >-
       systemd restarted the process after it exited. A counter that rises every few seconds means that startup is
       failing.
+    resolved-meaning: >-
+      systemd restarted the process after each exit. If the counter rose every few seconds, startup was failing.
     causes:
       - cause: Startup fails on a config, certificate, port or permission error.
         check: read the messages before each `Main process exited`.
@@ -80,6 +83,7 @@ signatures:
       - {restart: 1m}
       - {stop: 10s}
     meaning: The process reported a failure and exited. Its own last messages give the reason.
+    resolved-meaning: The process reported a failure and exited. Its last messages before the exit give the reason.
     steps:
       - investigate: Read the end of the service's log.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
@@ -105,6 +109,7 @@ signatures:
       - {restart: 1m}
       - {stop: 10s}
     meaning: systemd records only the failure. The reason is in the process's preceding messages.
+    resolved-meaning: systemd recorded only the failure. The reason is in the process's preceding messages.
     steps:
       - investigate: Read the end of the service's log.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'

@@ -33,26 +33,36 @@ signatures:
     causes:
       - cause: >-
           Connection refused means that the address is reachable, but that nothing accepts connections on that port.
+        resolved-meaning: The address was reachable, but nothing accepted connections on that port.
         if: {text: [connection refused], not-text: [lookup], state: connect-fails}
       - cause: >-
           A reachable host with a stopped controller would refuse the connection, so the packets are not getting
+          through.
+        resolved-meaning: >-
+          A reachable host with a stopped controller would have refused the connection, so the packets did not get
           through.
         if: {text: [i/o timeout, no route to host], not-text: [lookup], state: connect-fails}
       - id: eof
         cause: >-
           The connection was accepted and then closed, which is how a controller rejects a router that is unknown or
           disabled, or whose certificate has expired or changed. Only the controller logs the reason.
+        resolved-meaning: >-
+          The connection was accepted and then closed, which is how a controller rejects a router. Only the controller
+          logged the reason.
         check: >-
           at the same time, the controller logs `connection handler error`, `unknown/unenrolled router`, `router
           fingerprint mismatch` or `router disabled`.
         if: {text: [EOF, connection reset by peer]}
       - cause: The controller's server certificate, or a CA in its chain, is past its expiry date.
+        resolved-meaning: The controller's server certificate, or a CA in its chain, was past its expiry date.
         check: compare `current time` in the error with the real time.
         if: {text: [is after], state: tls-fails}
       - cause: By the router's clock, the controller's certificate is not valid yet.
+        resolved-meaning: By the router's clock, the controller's certificate was not valid yet.
         check: compare `current time` in the error with the real time.
         if: {text: [is before], state: tls-fails}
       - cause: The router dials an address that the controller's server certificate does not list.
+        resolved-meaning: The router dialed an address that the controller's server certificate did not list.
         if: {text: [certificate is valid for, valid for any names, contain any IP SANs], state: tls-fails}
       - cause: The router could not verify the controller's server certificate.
         check: inspect the chain with `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts </dev/null`.

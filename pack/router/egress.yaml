@@ -131,6 +131,9 @@ signatures:
     meaning: >-
       A C SDK application, such as ziti-edge-tunnel or a desktop or mobile tunneler, closed the connection during
       setup. For a tunneler, this almost always means that it could not reach the backend server.
+    resolved-meaning: >-
+      A C SDK application, such as ziti-edge-tunnel, closed the connection during setup. For a tunneler, this almost
+      always means that it could not reach the backend server.
     causes:
       - cause: The backend server is down, refusing connections or slow.
         check: 'the hosting tunneler logs `hosted_service[…] client[…]: connect to … failed: REASON`.'
@@ -203,6 +206,7 @@ signatures:
     harmless-note: This is expected while the backend server restarts, provided that later dials succeed.
     retried: {subject: [destination]}
     meaning: The router hosts this service itself, and its connection to the backend failed.
+    resolved-meaning: The dials reached the router that hosted the service, but its connections to the backend failed.
     causes:
       - cause: The backend server is down or listens on a different address or port.
         check: test the address in the error from the router's host or container.

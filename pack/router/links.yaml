@@ -25,6 +25,7 @@ signatures:
   - id: link-dial-fails
     aliases: [router-side-link-failed]
     title: Router cannot establish a link
+    resolved-headline: '{subject|The router} could not establish a link to {peers} for {duration}: {error}'
     category: routers
     severity: error
     program: router
@@ -68,10 +69,12 @@ signatures:
         cause: >-
           The remote end closed the connection, as a router does with a dial that is meant for another router or that it
           cannot verify.
+        resolved-meaning: The remote end closed the connection, as a router does with a dial that it does not accept.
         check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
         if: {text: [EOF, connection reset by peer]}
       - id: expired
         cause: The server certificate of that router, or a CA in its chain, is past its expiry date.
+        resolved-meaning: The server certificate of that router, or a CA in its chain, was past its expiry date.
         check: compare `current time` in the error with the real time.
         if: {text: [is after], state: tls-fails}
       - cause: This router could not verify the peer's certificate.

@@ -64,6 +64,7 @@ signatures:
 
   - id: client-controller-unreachable
     title: Client cannot reach the controller
+    resolved-headline: '{subject|The client} could not reach the controller for {duration}: {error}'
     category: clients
     severity: warning
     program: sdk-c
@@ -89,6 +90,7 @@ signatures:
         if: {text: [software caused connection abort], state: tls-fails}
       - id: name-unknown
         cause: The controller's hostname does not resolve.
+        resolved-meaning: The controller's hostname did not resolve.
         if: {text: [unknown node or service], state: dns-fails}
       - cause: No connection to the API port could be opened.
         if: {text: [connection refused, connection timed out], state: connect-fails}
@@ -152,6 +154,7 @@ signatures:
 
   - id: client-no-controller-online
     title: Client has no controllers online
+    resolved-headline: '{subject|The client} had no controllers online for {duration}'
     category: clients
     severity: error
     program: sdk-c

@@ -155,6 +155,7 @@ signatures:
 
   - id: client-dial-host-offline
     title: 'Dial failed: service has no online terminators'
+    resolved-headline: 'Dials to {services} failed for {duration}: no terminator was online'
     category: clients
     severity: error
     program: sdk-c
@@ -461,6 +462,7 @@ signatures:
     retried: {subject: [service]}
     meaning: >-
       The client sent the dial to an edge router but got no reply before the timeout shown in the message.
+    resolved-meaning: The client sent the dial to an edge router, but got no reply in time.
     causes:
       - cause: The hosting application or its backend server is slow.
         check: look for the logged service in `ziti edge list terminators`.
@@ -553,10 +555,12 @@ signatures:
     causes:
       - id: no-edge-routers
         cause: The policies give the identity and the service no edge router in common.
+        resolved-meaning: The policies gave the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
       - id: invalid-posture
         cause: The device fails one of the policy's posture checks.
+        resolved-meaning: The device failed one of the policy's posture checks.
         check: run `ziti edge list posture-checks`.
         if: {text: [INVALID_POSTURE]}
       - id: unauthorized
@@ -564,6 +568,7 @@ signatures:
         if: {text: [UNAUTHORIZED]}
       - id: not-found
         cause: The service is not among those that this identity may dial.
+        resolved-meaning: The service was not among those that this identity was allowed to dial.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NOT_FOUND, INVALID_FIELD]}
       - id: controller-unavailable

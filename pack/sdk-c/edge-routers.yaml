@@ -16,6 +16,7 @@ signatures:
 
   - id: client-edge-router-unreachable
     title: Client cannot connect to an edge router
+    resolved-headline: '{subject|The client} could not connect to {peers} for {duration}: {error}'
     category: clients
     severity: warning
     program: sdk-c
@@ -35,14 +36,17 @@ signatures:
     causes:
       - id: connection-refused
         cause: Nothing accepted connections at the address that the client has for it.
+        resolved-meaning: Nothing accepted connections at the address that the client had for it.
         if: {text: [connection refused]}
       - cause: The router is down, or its edge port is blocked.
         check: run `ziti edge list edge-routers`.
         if: {state: connect-fails}
       - cause: The router's advertised address does not resolve or is unreachable from the client.
+        resolved-meaning: The router's advertised address did not resolve or was unreachable from the client.
         check: look up that address in `ziti edge list edge-routers -j`.
         if: {state: connect-fails}
       - cause: The TLS handshake failed; the preceding `tlsuv` message gives the reason.
+        resolved-meaning: The TLS handshake failed for the reason in the preceding `tlsuv` message.
         if: {state: tls-fails}
       - cause: A local firewall or another VPN client is blocking the connection.
         if: {state: connect-fails}
@@ -229,6 +233,7 @@ signatures:
 
   - id: client-edge-router-silent
     title: Edge router stopped responding to the client
+    resolved-headline: '{peers} stopped responding to {subject|the client} for {duration}'
     class: silence
     category: clients
     severity: warning

@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: client-login-impossible
     title: Client has no credentials to authenticate with
+    resolved-headline: '{subject|The client} had no credentials to authenticate with for {duration}'
     category: clients
     severity: error
     program: sdk-c
@@ -13,6 +14,9 @@ signatures:
     meaning: >-
       The identity had neither a certificate nor a valid external JWT. Such an identity gets its services only after the
       user logs in.
+    resolved-meaning: >-
+      The identity had neither a certificate nor a valid external JWT, so it received no services until it could
+      authenticate.
     causes:
       - cause: The browser login was never completed, or its token has expired.
       - cause: The identity was added by controller URL, so it always requires a browser login.

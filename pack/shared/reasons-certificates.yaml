@@ -92,6 +92,7 @@ reasons:
       - certificate has expired
       - The certificate validity has expired
     meaning: The peer presented a certificate, or a CA certificate in its chain, that was past its expiry date.
+    resolved-meaning: The peer's certificate, or a CA certificate in its chain, was past its expiry date.
     see-also: A similar message containing `is before` is covered by `certificate-not-yet-valid`.
     causes:
       - cause: The certificate was not renewed.
@@ -158,6 +159,7 @@ reasons:
       - certificate is not yet valid
       - The certificate validity starts in the future
     meaning: By this host's clock, the certificate was presented before its start date.
+    resolved-meaning: By this host's clock, the certificate had not reached its start date.
     causes:
       - cause: The local clock is behind, for example after a long power-off or on a device with no clock battery.
         check: run `timedatectl`.
@@ -185,6 +187,7 @@ reasons:
     owner: pki
     texts: [{text: certificate verify failed, generic: true}] # OpenSSL, whatever is wrong with the certificate
     meaning: The peer's certificate was rejected. The message does not say why.
+    resolved-meaning: The peer's certificate was rejected, and no reason was logged.
     causes:
       - cause: The certificate has expired.
         check: compare its dates with the clock of this node.
@@ -252,6 +255,7 @@ reasons:
       - The certificate Common Name (CN) does not match with the expected CN
       - The target principal name is incorrect.
     meaning: The server presented a certificate that is not valid for the hostname or IP address that was dialed.
+    resolved-meaning: The server's certificate was not valid for the hostname or IP address that was dialed.
     see-also: >-
       If `openssl s_client` shows no certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or
       `-alpn ziti-link` for a router.
@@ -417,6 +421,7 @@ reasons:
       - alert certificate unknown
       - alert unsupported certificate
     meaning: The peer sent a TLS alert for this node's certificate. Only the peer's log records why.
+    resolved-meaning: The peer sent a TLS alert for this node's certificate, and only the peer logged why.
     causes:
       - cause: This node is the server, and a browser, scanner or client does not trust it.
         check: identify the remote address; a client logs `unknown authority`, an expiry or a hostname mismatch.
@@ -469,6 +474,7 @@ reasons:
       - alert certificate expired
       - alert certificate revoked
     meaning: The peer sent a TLS alert saying that this node's certificate is no longer valid.
+    resolved-meaning: The peer sent a TLS alert saying that this node's certificate had expired.
     causes:
       - cause: The certificate was not renewed in time, for example because the node was offline.
         check: run `openssl x509 -noout -dates` on this node's certificate.

@@ -13,6 +13,7 @@ reasons:
       - No connection could be made because the target machine actively refused it.
       - The remote computer refused the network connection.
     meaning: The host at that address, or a firewall on the path, rejected the connection.
+    resolved-meaning: The host at that address or a firewall on the path rejected the connection.
     see-also: >-
       With `read udp` or `write udp`, an earlier packet reached a closed UDP port. With `lookup NAME`, the DNS server
       refused the connection; see `dns-failing`.
@@ -438,6 +439,7 @@ reasons:
       - nodename nor servname provided, or not known
       - No address associated with hostname
     meaning: The DNS server reported that the name does not exist or has no record of the requested type.
+    resolved-meaning: The DNS server reported that the name did not exist or had no record of the requested type.
     causes:
       - cause: The hostname is mistyped, or its DNS record was deleted.
         check: run `getent hosts <name>` and `nslookup <name>`.
@@ -498,6 +500,7 @@ reasons:
       - This is usually a temporary error during hostname resolution and means that the local server did not receive a response from an authoritative server.
       - A non-recoverable error occurred during a database lookup.
     meaning: The DNS server did not respond or returned an error. The hostname itself may be valid.
+    resolved-meaning: The DNS server did not respond or returned an error. The hostname itself may have been valid.
     causes:
       - cause: The network was not up yet, as happens at boot.
         check: the errors stop within seconds.
@@ -545,6 +548,7 @@ reasons:
       - {text: host is down, at-end: true}
       - A socket operation was attempted to an unreachable host.
     meaning: The local host or a gateway on the path reported that the target is unreachable.
+    resolved-meaning: The local host or a gateway on the path reported that the target was unreachable.
     causes:
       - cause: The target host is down, or its address is not in use on that network.
         check: run `ping <host>` and `ip neigh`.

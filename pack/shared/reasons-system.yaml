@@ -225,6 +225,7 @@ reasons:
       - There is not enough space on the disk.
       - The disk is full.
     meaning: Writes fail while the file system is full, or the user's disk quota is exhausted.
+    resolved-meaning: The file system was full, or the user's disk quota was exhausted.
     see-also: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
     causes:
       - cause: Logs, event files or database snapshots have filled the disk.
@@ -359,6 +360,7 @@ reasons:
       - file table overflow
       - Too many open sockets.
     meaning: The process reached its file descriptor limit, at which it cannot open or accept connections.
+    resolved-meaning: The process reached its file descriptor limit, so it could not open or accept connections.
     see-also: '`in system` and `file table overflow` refer to the host-wide limit; see `sysctl fs.file-nr`.'
     causes:
       - cause: The limit is too low for the number of clients.

@@ -312,6 +312,7 @@ reasons:
     texts: # tlsuv returns this code for a failed TLS handshake
       - software caused connection abort # Go puts the system call in front
     meaning: The C SDK reports every failed handshake as `software caused connection abort`.
+    resolved-meaning: The C SDK reported the failed handshakes as `software caused connection abort`.
     causes:
       - cause: The server's certificate is untrusted or has expired.
         check: run `openssl s_client -connect <host>:<port> -showcerts`.

@@ -44,6 +44,9 @@ diagnoses:
     summary: >-
       The tunneler opened a listener for a second service with the hostname {reuse.hostname}, but added no iptables
       rule for it. Connections to that service time out without an error.
+    resolved-summary: >-
+      The tunneler added no iptables rule for a second service with the hostname {reuse.hostname}, so connections to
+      that service timed out. This is a known bug (openziti/ziti#3867), fixed in OpenZiti 1.6.18, 2.0.1 and 2.1.0.
     cause: This is a known bug (openziti/ziti#3867), fixed in OpenZiti 1.6.18, 2.0.1 and 2.1.0.
     remedy:
       - check: List the tunneler's intercept rules.

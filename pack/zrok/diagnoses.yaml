@@ -53,6 +53,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: zrok exited soon after each startup and was restarted automatically.
+    resolved-summary: >-
+      zrok exited soon after each startup and was restarted automatically. Its share was unavailable meanwhile.
     cause: A share is unavailable while zrok is down, and quick retries can trigger the instance's rate limit.
     remedy:
       - repair: Fix the error that zrok prints before each exit.

@@ -40,11 +40,11 @@ func PastTense(title string) string {
 	return title
 }
 
-// IsPast reports whether every clause of a text is evidently in the past tense. Quotations and placeholders have no
-// tense.
+// IsPast reports whether every clause of a text is evidently in the past tense. Quotations, placeholders and
+// sentences about the logs themselves do not count.
 func IsPast(text string) bool {
 	for sentence := range strings.SplitSeq(tenseless().ReplaceAllString(text, "_"), ". ") {
-		if strings.Trim(sentence, "_. ") == "" {
+		if strings.Trim(sentence, "_. ") == "" || strings.HasPrefix(sentence, "The logs ") {
 			continue
 		}
 		clauses := splitClauses(proseWord.FindAllString(sentence, -1))

@@ -184,7 +184,7 @@ func TestAlone_Doubt(t *testing.T) {
 		d := doubt(log)
 		return show(d.Cause, instructions(d.Remediation[:min(1, len(d.Remediation))]))
 	}
-	const open, retried = "The excerpt does not show whether the problem persisted.", "A later line shows that a retry succeeded."
+	const open, retried = "A longer log would show whether this persisted.", " (a retry succeeded)"
 	check(t, []row{
 		{"a notice has its own steps", text("notice 0"), "Fix."},
 		{"or asks for the log", text("named@x 0"), "Export the full log of the process that logged these lines."},
@@ -192,8 +192,9 @@ func TestAlone_Doubt(t *testing.T) {
 		{"a controller's failure", text("failed 0"), open + " Export the full log on each controller."},
 		{"a router's failure", text("failed@r1 0"), open + " Export the router's full log."},
 		{"causes with a check are listed", doubt("caused 0").Alternatives, "[{A proxy Look.}]"},
-		{"a retry succeeded", text("caused 0; up 1 | connected"), retried},
-		{"at the same address", text("failed 0 address=a:1; up 1 | a:1"), retried},
+		{"a retry succeeded", strings.HasSuffix(doubt("caused 0; up 1 | connected").Headline, retried), true},
+		{"at the same address", doubt("failed 0 address=a:1; up 1 | a:1").Headline, "Failure" + retried},
+		{"it then needs no longer log", text("caused 0; up 1 | connected"), ""},
 		{"at another address", doubt("failed 0 address=a:1; up 1 | b:1").Cause, open},
 		{"earlier, or on another node", doubt("failed 1; up 0; up@c2 2").Cause, open},
 		{"a premise of a fault", doubt("notice 0", func(c *finding.Linked) { c.Rule = testRules().Diagnosis("plain") }).Cause, `It can also be a symptom of "Fault" (plain). ` + open},

@@ -40,19 +40,11 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Headline = textutil.PastTense(d.Title) + " (a retry succeeded)"
 		return
 	case !isNotice:
-		d.Cause = strings.TrimSpace(d.Cause + " The excerpt does not show whether the problem persisted.")
+		d.Cause = strings.TrimSpace(d.Cause + " A longer log would show whether this persisted.")
 	}
-	if c.Scope.Excerpt != nil && isOftenHarmless(c) {
-		d.Headline = "Often harmless: " + d.Title
+	if c.Signature.HarmlessNote != "" && !endsInExit(c) {
+		d.Headline = d.Title + " (may be harmless)"
 	}
-}
-
-// isOftenHarmless reports whether healthy systems log the lines of c, and its rule rates them as a warning at most.
-func isOftenHarmless(c *finding.Linked) bool {
-	if c.Signature.HarmlessNote == "" || endsInExit(c) {
-		return false
-	}
-	return c.Signature.Severity.Rank() <= diagnosis.Warning.Rank()
 }
 
 // succeededLater reports whether the node that logged the last line of c then logged a success of the same operation.

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -85,7 +86,7 @@ func (u *uncertainty) enclose(headline string) string { return u.before + headli
 // endsInExit reports whether a process exited abnormally with one of the lines of c, or just after it.
 func endsInExit(c *finding.Linked) bool {
 	return slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
-		if m.Level == event.LevelFatal {
+		if m.Level == event.LevelFatal || m.Effect == effect.ServiceExited {
 			return true
 		}
 		node := c.Scope.History.Node(m.Node)
