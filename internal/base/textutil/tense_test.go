@@ -31,6 +31,8 @@ func TestIsPast(t *testing.T) {
 		"The login failed. It has no services.":     false,
 		"The login failed, so dials time out.":      false,
 		"The login failed: the token is invalid.":   false,
+		"The router sends one shared message.":      false,
+		"It exited after receiving a signal.":       true,
 		"Every intercepted name times out.":         false,
 	} {
 		if got := IsPast(text); got != want {

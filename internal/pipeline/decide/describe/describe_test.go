@@ -33,7 +33,8 @@ func TestFindings_Rule(t *testing.T) {
 	check(t, []row{
 		{"ongoing", text(quorum), "No quorum Summary. Cause. Repair. false 1"},
 		{"resolved", text(quorum, resolved), "No quorum for 10m Recovered. Review. true 1"},
-		{"resolved, without a text for that", text(asRule("plain"), resolved), "Summary. Cause. Repair. false 0"},
+		{"resolved, without a text for that", text(asRule("plain"), resolved),
+			"What the error means: Summary. Cause. Repair. false 0"},
 		{"a label says what a line proves", described("failed 0 peer=c2", quorum).Evidence[0].Note, "c1 lost c2"},
 		{"an incomplete label is left out", described("failed 0", quorum).Evidence[0].Note, ""},
 		{"the period starts a minute early", value("incident-start", "failed 5"), "2026-11-22 19:04 UTC"},
@@ -65,7 +66,7 @@ func TestFindings_Signature(t *testing.T) {
 		{"possible causes", cause("caused 0"), diagnosis.PossibleCausesPrefix + " (1) A proxy."},
 		{"a consequence has none", cause("caused 0", causedBy(linked("failed 0"))), ""},
 		{"a confirmed cause is the headline", cause("caused 0 | via proxy"), "A proxy interferes"},
-		{"until it is resolved", cause("caused 0 | via proxy", resolved), "A proxy."},
+		{"until it is resolved", cause("caused 0 | via proxy", resolved), "What the error means: A proxy."},
 		{"steps name the unit", stepsOf("units 0"), "ziti-controller none none"},
 		{"steps name the peer", stepsOf("units@r1 0 peer=c2", incident()), "ziti-router c2 ziti-controller"},
 		{"or the kind of several", stepsOf("units@r1 0 peer=c2; units@r1 1 peer=c3", incident()), "ziti-router none ziti-controller"},

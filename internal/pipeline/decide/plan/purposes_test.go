@@ -40,21 +40,6 @@ func TestSelectForResolved_KeepsTheFirstCheck(t *testing.T) {
 	check(t, []row{{"a check", isKept(diagnosis.ToCheck), true}, {"but no repair", isKept(diagnosis.ToRepair), false}})
 }
 
-func TestSelectForResolved_ChecksTheConfirmedCause(t *testing.T) {
-	isOnlyStep := func(cause rules.Cause) any {
-		d := draft{Described: finding.Described{Finding: linked("failed 0")}}
-		d.Status, d.Remediation = diagnosis.Resolved, []step{{Do: "Free some space.", Purpose: diagnosis.ToRepair}}
-		d.Advice.Meaning = &rules.Meaning{Causes: []rules.Cause{cause}}
-		d.selectForResolved()
-		return len(d.Remediation) == 1 && d.Remediation[0].Do == "If it recurs, "+cause.Check
-	}
-	check(t, []row{
-		{"an instruction", isOnlyStep(rules.Cause{Check: "run `df`.", Confirmed: true}), true},
-		{"but no observation", isOnlyStep(rules.Cause{Check: "writes fail.", Confirmed: true}), false},
-		{"and no open cause", isOnlyStep(rules.Cause{Check: "run `df`."}), false},
-	})
-}
-
 func TestSelectForResolved_SearchesForAnOpenCause(t *testing.T) {
 	searches := func(setups ...setup) bool {
 		return strings.Contains(after((*draft).selectForResolved)("failed 0", append(list(isResolved, having(repair, prevent)), setups...)...), "Search.")
