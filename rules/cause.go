@@ -22,7 +22,7 @@ type Cause struct {
 	Headline    string   `yaml:"headline" json:"headline,omitempty"`         // of the finding, if confirmed
 	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the logs at hand confirm the cause
 	// ResolvedMeaning replaces a confirmed Cause once the problem is resolved.
-	ResolvedMeaning string `yaml:"resolved-meaning" json:"-"`
+	ResolvedMeaning string `yaml:"resolved-meaning" json:"resolved_meaning,omitempty"`
 
 	Stage   string `yaml:",stage" json:"-"`   // use if: {state: STAGE-fails}
 	Assumes string `yaml:",assumes" json:"-"` // use if: {state: NAME}

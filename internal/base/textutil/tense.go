@@ -20,7 +20,7 @@ var (
 
 	irregularPast = strings.Fields("was were had could Could did became began fell found gave got kept left lost " +
 		"made met ran saw sent shut took went wrote")
-	determiners      = strings.Fields("a an the every each its their no new of")
+	determiners      = strings.Fields("a an the every each its their no new of so")
 	beforeInfinitive = strings.Fields("not to may must can cannot could will would")
 )
 
