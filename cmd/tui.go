@@ -121,6 +121,7 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 	}
 	if !in.noIgnore {
 		opt.Accept = l.Accept
+		opt.Reanalyze = func() (tui.Update, error) { return l.Reanalyze(ctx) }
 	}
 	if len(paths) > 0 && !slices.Contains(paths, "-") {
 		opt.Open = func(path string) error {

@@ -87,7 +87,9 @@ func startTestLoader(t testing.TB, follow bool, stdin io.Reader, paths ...string
 	in.register(e, c)
 	ctx, cancel := context.WithCancel(context.Background())
 	c.SetContext(ctx)
-	l = loader.Start(ctx, e.loaderOptions(c, in, follow, paths))
+	opt := e.loaderOptions(c, in, follow, paths)
+	opt.IgnoreFile = filepath.Join(t.TempDir(), ignoreFile)
+	l = loader.Start(ctx, opt)
 	return l, func() {
 		cancel()
 		_, _ = l.Close()

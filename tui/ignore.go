@@ -29,28 +29,54 @@ func (m *Model) ignorePattern() string {
 	return ""
 }
 
-// addIgnore adds pattern and reason to .zlogignore and removes the matches from the result. Esc undoes it.
+// addIgnore adds pattern and reason to .zlogignore. Esc undoes it.
 func (m *Model) addIgnore(pattern, reason string) tea.Cmd {
-	previous, chosen := m.result, m.answer.chosen
-	r, undo, err := m.opt.Accept(previous, pattern, reason)
+	undo, err := m.opt.Accept(pattern, reason)
 	if err != nil {
 		return m.notifyError("cannot update .zlogignore: " + err.Error())
 	}
-	m.setResult(r)
+	chosen := m.answer.chosen
 	m.pushUndo(func(m *Model) tea.Cmd {
 		if err := undo(); err != nil {
 			return m.notifyError("cannot undo: " + err.Error())
 		}
-		if m.result == r {
-			m.answer.chosen = chosen
-			m.setResult(previous)
-			m.answer.selectBestEvidence(m)
-		}
-		m.notify("removed " + pattern + " from .zlogignore")
-		return nil
+		return m.reanalyze("removed "+pattern+" from .zlogignore", &chosen)
 	})
-	m.notify("added " + strings.TrimSpace(pattern) + " to .zlogignore; press Esc to undo")
-	return nil
+	return m.reanalyze("added "+strings.TrimSpace(pattern)+" to .zlogignore; press Esc to undo", nil)
+}
+
+// reanalyzedMsg delivers the analysis that follows a change to .zlogignore.
+type reanalyzedMsg struct {
+	update   Update
+	note     string
+	restored *incidentKey // the incident to select again; may be nil
+}
+
+// reanalyze runs the whole analysis again. Removing a finding from the result would not be enough, because the verdict
+// also depends on failures that are part of no finding.
+func (m *Model) reanalyze(note string, restored *incidentKey) tea.Cmd {
+	m.notify("updated .zlogignore; analyzing the logs again" + m.symbols.ellipsis)
+	analyze := m.opt.Reanalyze
+	return func() tea.Msg {
+		u, err := analyze()
+		if err != nil {
+			return noteMsg{"updated .zlogignore, but cannot analyze the logs again: " + err.Error(), true}
+		}
+		return reanalyzedMsg{u, note, restored}
+	}
+}
+
+func (m *Model) applyReanalysis(msg reanalyzedMsg) tea.Cmd {
+	m.applyUpdate(msg.update)
+	if msg.restored != nil {
+		m.answer.selectIncident(m, *msg.restored)
+		m.answer.selectBestEvidence(m)
+		if m.unseenKey == msg.restored.finding {
+			m.unseenKey = ""
+		}
+	}
+	m.notify(msg.note)
+	return m.log.refresh(m)
 }
 
 // restartWithLogs quits the TUI so that the caller can restart it with the logs at path added.

@@ -139,6 +139,8 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		}
 		m.applyUpdate(msg.update)
 		return tea.Batch(m.waitForUpdate(), m.log.refresh(m), m.log.retrySearchAsWords(m), m.applyInitialView())
+	case reanalyzedMsg:
+		return m.applyReanalysis(msg)
 	case scanProgressMsg:
 		return m.log.handleScanProgress(m, msg)
 	case rerunMsg:
@@ -219,6 +221,9 @@ func (m *Model) notifyError(text string) tea.Cmd {
 
 // applyUpdate applies u, keeping the selection. It announces new findings and the end of the input.
 func (m *Model) applyUpdate(u Update) {
+	if u.Serial < m.latest.Serial { // a reanalysis and the loader can overtake each other
+		return
+	}
 	changed := u.Result != nil && u.Result != m.latest.Result
 	if m.latest.Live && !u.Live && u.Err == nil {
 		m.notify(endOfInput)

@@ -171,11 +171,17 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 		Meaning: func(*event.Event) *Meaning {
 			return &Meaning{ID: "raft-lost", Title: "The leader went", Means: "It is gone.", Harmless: "During an election."}
 		},
-		Accept: func(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
+		Accept: func(pattern, reason string) (func() error, error) {
 			s.accepted = pattern + " # " + reason
-			left := *r
-			left.Diagnoses = nil
-			return &left, func() error { s.accepted = ""; return nil }, nil
+			return func() error { s.accepted = ""; return nil }, nil
+		},
+		Reanalyze: func() (Update, error) {
+			u, left := s.m.latest, *r
+			if s.accepted != "" {
+				left.Diagnoses = nil
+			}
+			u.Result = &left
+			return u, nil
 		},
 		Open: func(string) error { return nil }, Args: []string{"logs/"}})
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
@@ -208,7 +214,7 @@ func (s *testScreen) runCmd(cmd tea.Cmd) {
 		for _, c := range msg {
 			s.runCmd(c)
 		}
-	case noteMsg, savingMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg, *foldedRows:
+	case noteMsg, reanalyzedMsg, savingMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg, *foldedRows:
 		s.send(msg)
 	default:
 		s.sent = append(s.sent, fmt.Sprintf("%T", msg))

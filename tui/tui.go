@@ -47,6 +47,7 @@ type Scan = index.Query
 
 // Update is a snapshot of the loading and analysis state. Each Update replaces the previous one.
 type Update struct {
+	Serial  int                                  // higher in a later snapshot
 	Result  *diagnosis.Result                    // nil until the first analysis finishes
 	Share   float64                              // fraction of the input that Result is based on
 	Loading []Progress                           // sources that are still being read
@@ -99,18 +100,19 @@ type Options struct {
 	Kinds     []string                                                  // report formats, preferred first
 	// RedactionPhase returns what Redacted is doing. It may be nil.
 	RedactionPhase func() string
-	// Accept ignores a finding or message type in r and in later results. Calling undo reverts that.
-	Accept func(r *diagnosis.Result, pattern, reason string) (left *diagnosis.Result, undo func() error, err error)
-	Load   func(path string) (*Update, error) // loads other logs for comparison
-	Open   func(path string) error            // adds a path to read when the TUI restarts
-	Args   []string                           // command-line arguments that reopen these logs
-	At     string                             // initial position, as FILE:LINE
-	Filter string                             // initial filter
-	Env    func(string) string
-	Dir    string // directory for saved files
-	ASCII  bool   // draw only ASCII characters
-	Color  bool
-	Width  int // line width for Plain; 0 means 80
+	// Accept ignores a finding or message type in later analyses. Calling undo reverts that.
+	Accept    func(pattern, reason string) (undo func() error, err error)
+	Reanalyze func() (Update, error)             // slow; required with Accept
+	Load      func(path string) (*Update, error) // loads other logs for comparison
+	Open      func(path string) error            // adds a path to read when the TUI restarts
+	Args      []string                           // command-line arguments that reopen these logs
+	At        string                             // initial position, as FILE:LINE
+	Filter    string                             // initial filter
+	Env       func(string) string
+	Dir       string // directory for saved files
+	ASCII     bool   // draw only ASCII characters
+	Color     bool
+	Width     int // line width for Plain; 0 means 80
 }
 
 // Run runs the TUI until the user quits or ctx is done. It reads terminal input from keys.

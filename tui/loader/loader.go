@@ -52,12 +52,15 @@ type Loader struct {
 	spool     *os.File      // holds the records of archives
 	err       error
 
+	analyzing sync.Mutex // held for a whole analysis, so that an older result never replaces a newer one
+
 	inputMu    sync.Mutex // guards inputs and unreadable
 	inputs     []*input
 	unreadable []diagnosis.Source
 
-	mu           sync.Mutex // guards latest and indexedBytes
+	mu           sync.Mutex // guards latest, loaded and indexedBytes
 	latest       tui.Update
+	loaded       bool             // updates is closed
 	indexedBytes map[string]int64 // bytes indexed, by source; -1 when complete
 }
 
@@ -82,7 +85,7 @@ func Start(ctx context.Context, opt Options) *Loader {
 	})
 	l.index.Types = &survey.Types{}
 	l.wg.Go(func() {
-		defer close(l.updates)
+		defer l.closeUpdates()
 		if err := l.run(ctx); err != nil && ctx.Err() == nil {
 			l.err = err
 			l.publish(ctx, func(u *tui.Update) { u.Err, u.Loading = err, nil })
@@ -110,10 +113,21 @@ func (l *Loader) Sources() []*parser.Source {
 	return out
 }
 
+// Reanalyze analyzes the input loaded so far again, and returns the latest update. It must not be called before the
+// first result.
+func (l *Loader) Reanalyze(ctx context.Context) (tui.Update, error) {
+	err := panics.Catch(func() error { return l.analyze(ctx, 0, 1) })
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.latest, err
+}
+
 // Close waits for loading to stop and removes the temporary files. It returns the last result, which may be nil, and
 // the error that stopped loading, if any.
 func (l *Loader) Close() (*diagnosis.Result, error) {
 	l.wg.Wait()
+	l.analyzing.Lock()
+	defer l.analyzing.Unlock()
 	_ = l.index.Close()
 	for _, s := range l.allInputs() {
 		if s.spooler != nil {
@@ -142,6 +156,10 @@ func (l *Loader) publish(ctx context.Context, change func(*tui.Update)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	change(&l.latest)
+	l.latest.Serial++
+	if l.loaded {
+		return
+	}
 	u := l.latest
 	select {
 	case <-l.updates:
@@ -151,6 +169,13 @@ func (l *Loader) publish(ctx context.Context, change func(*tui.Update)) {
 	case l.updates <- u:
 	case <-ctx.Done():
 	}
+}
+
+func (l *Loader) closeUpdates() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.loaded = true
+	close(l.updates)
 }
 
 func (l *Loader) run(ctx context.Context) error {
@@ -284,6 +309,8 @@ func (l *Loader) spooledBytes() int64 {
 // analyze publishes a result for the input so far or, if limit is positive, for the first limit bytes of each source.
 // share is the fraction of the input that the result covers.
 func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error {
+	l.analyzing.Lock()
+	defer l.analyzing.Unlock()
 	var sources []*parser.Source
 	for _, s := range l.allInputs() {
 		var r io.Reader
@@ -308,11 +335,11 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		}
 		sources = append(sources, l.newSource(s.src.Name, r))
 	}
-	o, err := l.analysis.Analyze(ctx, sources, l.unreadableSources())
+	o, err := l.diagnose(ctx, sources)
 	if err != nil {
 		return err
 	}
-	st, result := o.History, l.ignored.apply(o.Result)
+	st, result := o.History, o.Result
 	nodeOf, moments := cachedNodeNames(st.Set), o.Timeline()
 	subjects := o.Subjects()
 	l.index.SetClock(st.OffsetOf)
@@ -325,4 +352,15 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		u.Subjects, u.Dials, u.Changes = subjects, o.Network.Runs, o.Changes
 	})
 	return nil
+}
+
+// diagnose analyzes sources with the findings accepted so far. The caller must hold l.analyzing.
+func (l *Loader) diagnose(ctx context.Context, sources []*parser.Source) (*analysis.Outcome, error) {
+	accepted, err := l.ignored.addedTo(l.analysis.Accepted)
+	if err != nil {
+		return nil, err
+	}
+	analyzer := *l.analysis
+	analyzer.Accepted = accepted
+	return analyzer.Analyze(ctx, sources, l.unreadableSources())
 }
