@@ -67,7 +67,7 @@ func openActions() []action {
 	another := func(step int) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd { return m.answer.cycleIncident(m, step) }
 	}
-	const hintTree = "needs a row of the incident's tree"
+	const hintTree = "needs an effect or a procedure"
 	return []action{
 		{name: "expand", key: newBinding("Enter", "expand", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool { return u.folds && !u.open }), disabledHint: hintTree, run: into},
@@ -87,7 +87,6 @@ func openActions() []action {
 		{
 			name:         "copy-step",
 			key:          newBinding("Enter", "copy command", "enter"),
-			footerRank:   1,
 			enabled:      onKind(func(u *answerItem) bool { return u.step.Command != "" }),
 			disabledHint: hintNeedsRow,
 			run:          into,
@@ -122,6 +121,10 @@ func openActions() []action {
 			enabled: several, disabledHint: "needs several incidents, on the Answer page", run: another(1)},
 		{name: "previous-incident", key: newBinding("K", "previous incident", "K"),
 			enabled: several, disabledHint: "needs several incidents, on the Answer page", run: another(-1)},
+		{name: "steps", key: newBinding("s", "steps", "s"), footerRank: 2,
+			enabled:      both(onPage(viewAnswer), func(m *Model) bool { return m.answer.firstStep() >= 0 }),
+			disabledHint: "needs a finding with steps, on the Answer page",
+			run:          func(m *Model) tea.Cmd { m.answer.selectFirstStep(); return nil }},
 		{
 			name:       "all-evidence",
 			key:        newBinding("Space", "all evidence", " "),
@@ -303,7 +306,11 @@ func exportActions() []action {
 	accepts := func(m *Model) bool { return m.opt.Accept != nil && m.ignorePattern() != "" }
 	answered := func(m *Model) bool { return m.resultVersion > 0 }
 	return []action{
-		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 4, run: (*Model).openCopyMenu},
+		{name: "copy-command", key: newBinding("y", "copy command", "y"), footerRank: 1,
+			enabled: (*Model).isOnCommand, disabledHint: "needs a step with a command", run: (*Model).openCopyMenu},
+		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 4,
+			enabled:      func(m *Model) bool { return !m.isOnCommand() },
+			disabledHint: "not on a command", run: (*Model).openCopyMenu},
 		{name: "copy-this", key: newBinding("Y", "copy row", "Y"), footerRank: 8,
 			enabled: (*Model).hasRowUnderCursor, disabledHint: hintNeedsRow, run: (*Model).copyCurrent},
 		{name: "ignore", key: newBinding("i", "ignore", "i"), footerRank: 6,

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -112,7 +111,7 @@ func (b *answerBuilder) addBlankLine() {
 func (b *answerBuilder) addFinding(root *chainLink) {
 	d := root.incident.Finding
 	a := b.m.summaryOf(d)
-	next, rest := a.Plan()
+	plan := a.Outline()
 	isReported := root.finding == d // the explanation and the steps describe only the reported occurrence
 	b.addWarnings(b.m.overallSummary().Alerts)
 	if isReported {
@@ -121,18 +120,18 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	} else {
 		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
 		b.addText(b.m.styles.plain.Render, root.finding.Title)
-		for i := range next {
-			next[i].Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
+		for i := range plan.Steps {
+			plan.Steps[i].Title = "Next steps for the occurrence at " + a.Clock.At(d.From)
 		}
 	}
-	b.addChain(root, b.roomBeforeStep(next))
-	b.hidesStep = len(next) > 0 && b.roomBeforeStep(next) < 0
-	b.addSections(d.ID, next...)
+	b.addChain(root, b.roomBeforeStep(plan))
+	b.hidesStep = len(plan.Steps) > 0 && b.roomBeforeStep(plan) < 0
+	b.addPlan(d.ID, plan)
 	b.addWarnings(b.m.overallSummary().Limitations)
 	if isReported {
 		b.addCourse(a)
 	}
-	b.addSections(d.ID, rest...)
+	b.addSections(d.ID, plan.Confirmation...)
 	b.addDetails(d)
 }
 
@@ -192,23 +191,6 @@ func (b *answerBuilder) addMembers(list *summary.MemberList) {
 	}
 }
 
-// roomBeforeStep returns the number of lines that can still be added before the first of the steps leaves the first
-// screen. Unfolded rows do not count, so that unfolding never changes the layout.
-func (b *answerBuilder) roomBeforeStep(steps []summary.Section) int {
-	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
-	frame += b.m.stripHeight(b.page.strip)
-	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
-	for _, s := range steps {
-		shown := 1
-		if len(s.Items) > 1 && s.Items[1].Letter() != "" { // the first item is only the heading of a choice
-			shown++
-		}
-		s.Items = s.Items[:shown]
-		trial.addSections("", s)
-	}
-	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)
-}
-
 // addDialPath adds the hops of a failing dial after indent, wrapping only between hops.
 func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 	indent = b.m.styles.dim.Render(indent)
@@ -232,50 +214,6 @@ func (b *answerBuilder) addDialPath(hops []diagnosis.Hop, indent string) {
 		}
 	}
 	b.add(answerItem{lines: lines})
-}
-
-// addSections adds each section under its title. ignorePattern is what the ignore key hides on its items.
-func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Section) {
-	for _, s := range sections {
-		b.addHeading(s.Title, "")
-		for i, item := range s.Items {
-			lead := b.m.symbols.missing + " "
-			if s.Kind == summary.KindSteps {
-				lead = item.Margin(1)
-			}
-			u := answerItem{key: fmt.Sprint(cmp.Or(s.Label, s.Title), i), ignorePattern: ignorePattern, step: item}
-			b.appendWrapped(&u, lead, item.Text, b.m.styles.plain.Render)
-			indent := strings.Repeat(" ", width(lead))
-			if item.Warning != "" { // above the command, so that scrolling never shows the command alone
-				style := b.m.styles.warning
-				if item.LosesData {
-					style = b.m.styles.failure
-				}
-				b.appendWrapped(&u, indent, "Warning: "+item.Warning, style.Render)
-			}
-			b.appendCode(&u, indent, item.Command)
-			if item.Write != "" {
-				b.appendWrapped(&u, indent, "Write:", b.m.styles.plain.Render)
-				b.appendCode(&u, indent, item.Write)
-			}
-			b.appendWrapped(&u, indent, item.Check, b.m.styles.plain.Render)
-			if i == len(s.Items)-1 {
-				b.appendWrapped(&u, "", s.Note, b.m.styles.plain.Render)
-			}
-			b.add(u)
-		}
-	}
-}
-
-// appendCode appends a command or the lines of a file to u. It keeps their indentation, and truncates nothing.
-func (b *answerBuilder) appendCode(u *answerItem, indent, code string) {
-	for line := range strings.Lines(code) {
-		text := strings.TrimLeft(line, " ")
-		margin := indent + "  " + line[:len(line)-len(text)]
-		for _, l := range wrap(sanitize(strings.TrimSpace(text)), max(1, b.w-1-len(margin))) {
-			u.lines = append(u.lines, margin+b.m.styles.command.Render(l))
-		}
-	}
 }
 
 // appendWrapped appends text to u, prefixed with lead and wrapped with a hanging indent.

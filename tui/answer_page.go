@@ -24,6 +24,7 @@ type answerPage struct {
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
 	laterIncident   *summary.Answer      // of the chosen incident, if it is in the list but not the first
 	bestEvidenceKey string               // item key of the most informative evidence line
+	copiedKey       string               // item key of the step whose command was last copied
 	builtFor        answerCacheKey       // inputs from which items was built
 	atInitialCursor bool                 // the user has not moved the cursor yet
 	scrolled        bool                 // the user scrolled, so the current item may be off screen
@@ -46,12 +47,16 @@ type answerItem struct {
 	time           diagnosis.Time
 	source         string // set, with line, if the item is a log line
 	line           int
-	step           summary.Item // has the command to copy, if there is one
 	ignorePattern  string
 	incident       incidentKey // the incident that Enter selects
 	inIncidentList bool
 	folds, open    bool   // Enter unfolds or folds it; it is unfolded
 	parent         string // key of the item that it is folded into
+
+	step             summary.Item // has the command to copy, if there is one
+	inPlan           bool
+	procedure        []summary.Item // the steps that it unfolds into
+	instructionLines int            // the number of lines above the warning and the command
 }
 
 // overallSummary returns the summary of the whole result. It is cached until the result changes.
@@ -245,6 +250,9 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 		p.shareCursorWithPages(m)
 		return p.drawItems(m, w, h)
 	}
+	if u := p.currentItem(); u != nil && u.key == p.copiedKey { // a step that is too tall gives up its instruction
+		first += u.instructionLines
+	}
 	if !p.scrolled {
 		p.top = min(max(p.top, last-h), first)
 	}
@@ -308,7 +316,7 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 		m.unseenKey = ""
 		return nil
 	case u.step.Command != "":
-		return m.copyShellCommand(u.step)
+		return m.copyCommand()
 	case !u.time.IsZero():
 		if id, ok := m.findFirstMatch(u); ok {
 			e := m.opt.Log.Head(id)
@@ -340,33 +348,6 @@ func (m *Model) findFirstMatch(u *answerItem) (uint32, bool) {
 		}
 	}
 	return 0, false
-}
-
-// currentCommand returns the command under the cursor, or else the finding's default command.
-func (m *Model) currentCommand() (summary.Item, bool) {
-	if u := m.answer.currentItem(); u != nil && u.step.Command != "" {
-		return u.step, true
-	}
-	all := m.shellCommands()
-	if len(all) == 0 {
-		return summary.Item{}, false
-	}
-	return all[defaultCommandIndex(all)], true
-}
-
-// shellCommands returns the actions of the selected finding that have a command.
-func (m *Model) shellCommands() (all []summary.Item) {
-	if d := m.answer.finding; d != nil {
-		for _, s := range summary.Actions(m.result, d) {
-			all = append(all, s.Items...)
-		}
-	}
-	return slices.DeleteFunc(all, func(item summary.Item) bool { return item.Command == "" })
-}
-
-// defaultCommandIndex returns the command to copy if none is selected: the first without a warning, or else the first.
-func defaultCommandIndex(all []summary.Item) int {
-	return max(0, slices.IndexFunc(all, func(item summary.Item) bool { return item.Warning == "" }))
 }
 
 func (p *answerPage) status(*Model) string { return "" }

@@ -15,7 +15,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/fileio"
-	"zlog/internal/report/summary"
 )
 
 // clipboard copies text with the OSC 52 escape sequence, which works over SSH. It falls back to a file in dir.
@@ -143,8 +142,8 @@ func (m *Model) copyCurrent() tea.Cmd {
 		return m.copy("the path", m.result.Sources[m.page().row()].Name)
 	case m.hasCursorLine():
 		return m.copyLine()
-	case m.view == viewAnswer && u.step.Command != "":
-		return m.copyShellCommand(u.step)
+	case m.isOnCommand():
+		return m.copyCommand()
 	case m.view == viewAnswer:
 		return m.copy("the text", u.text())
 	}
@@ -203,27 +202,6 @@ func (m *Model) copyView() tea.Cmd {
 		out = append(out, strings.TrimRight(l, " "))
 	}
 	return m.copy("the screen", strings.Join(out, "\n"))
-}
-
-// copyCommand copies the command under the cursor, or else the finding's default command.
-func (m *Model) copyCommand() tea.Cmd {
-	o, ok := m.currentCommand()
-	if !ok {
-		return m.notifyError("this finding has no command; press y, then f to copy the finding")
-	}
-	return m.copyShellCommand(o)
-}
-
-// copyShellCommand copies o and shows its warning, if it has one.
-func (m *Model) copyShellCommand(o summary.Item) tea.Cmd {
-	copied := m.copy("“"+o.Command+"”", o.Paste)
-	return func() tea.Msg {
-		msg, ok := copied().(noteMsg)
-		if ok && o.Warning != "" {
-			msg.text, msg.isError = msg.text+". Warning: "+o.Warning, true
-		}
-		return msg
-	}
 }
 
 // copyReopenCommand copies a zlog command line that reopens the current line and filter.

@@ -270,28 +270,30 @@ func (m *Model) loadingMessage(w int) []string {
 	return out
 }
 
-// bottomLines renders the open prompt or menu, or else the current note, or else the footer. Notes are wrapped because
-// they may contain a path.
+// bottomLines renders the open prompt or dialog, or else the current note, or else the footer.
 func (m *Model) bottomLines() []string {
-	if m.prompt != nil {
+	switch {
+	case m.prompt != nil:
 		return []string{m.prompt.line(m)}
+	case m.dialog != nil:
+		return m.dialog.draw(m)
+	case m.note == endOfInput: // it answers no key, so it must not hide them
+		return []string{m.styles.good.Render(m.note) + "  " + m.footer(m.w-len(m.note)-2)}
+	case m.note != "":
+		return m.noteLines(m.note)
+	case m.view == viewLog && m.log.selecting:
+		from, to := m.log.selection(m)
+		const keys = "y copy, f filter by this time range, z zoom, Esc cancel"
+		return m.noteLines(plural(to-from+1, "line") + " selected: " + keys)
 	}
-	if m.menu != nil {
-		return []string{m.menu.line(m)}
-	}
-	note, style := m.note, m.styles.good
+	return []string{m.footer(m.w)}
+}
+
+// noteLines renders a note. It is wrapped, because it may contain a path.
+func (m *Model) noteLines(note string) []string {
+	style := m.styles.good
 	if m.noteIsError {
 		style = m.styles.warning
-	}
-	if note == "" && m.view == viewLog && m.log.selecting {
-		from, to := m.log.selection(m)
-		note = plural(to-from+1, "line") + " selected: y copy, f filter by this time range, z zoom, Esc cancel"
-	}
-	switch note {
-	case "":
-		return []string{m.footer(m.w)}
-	case endOfInput: // it answers no key, so it must not hide them
-		return []string{style.Render(note) + "  " + m.footer(m.w-len(note)-2)}
 	}
 	lines := wrap(sanitize(note), m.w)
 	if len(lines) > 4 {

@@ -24,7 +24,8 @@ var keyHelp = []struct {
 		{"reasoning", "Show why zlog reached this conclusion"},
 		{"changes", "Show what changed around this time"},
 		{"all-evidence", "Show all the evidence, or less"},
-		{"tree-in tree-out", "Expand or collapse an effect"},
+		{"steps", "Go to the steps of the repair"},
+		{"tree-in tree-out", "Expand or collapse an effect or procedure"},
 		{"about", "Focus on a node, client or service"},
 		{"about-line", "Focus on what this line is about"},
 		{"compare", "Compare with another incident or log"},
@@ -68,7 +69,7 @@ var keyHelp = []struct {
 		{"far-earlier far-later", "Move ten times as far"},
 	}},
 	{"Copy, save and ignore", []helpEntry{
-		{"copy", "Choose what to copy"},
+		{"copy-command copy", "Copy this command, or choose what to copy"},
 		{"copy-this", "Copy this row"},
 		{"select", "Select several lines"},
 		{"report", "Save a redacted report"},

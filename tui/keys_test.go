@@ -24,6 +24,8 @@ var keyTests = map[string]struct {
 	"tree-in":       {[]string{"j", "enter"}, func(s *testScreen) bool { return s.m.answer.currentItem().line == 20 }},
 	"tree-out":      {[]string{"j", "enter", "j"}, func(s *testScreen) bool { return s.m.answer.currentItem().open }},
 	"copy-step":     {[]string{"j", "j"}, func(s *testScreen) bool { return strings.HasSuffix(s.onlyFileContent(), "ziti rebuild\n") }},
+	"copy-command":  {[]string{"s"}, func(s *testScreen) bool { return strings.HasSuffix(s.onlyFileContent(), "ziti rebuild\n") }},
+	"steps":         {nil, shows("▌1. ")},
 	"open-incident": {[]string{"g"}, func(s *testScreen) bool { return strings.HasPrefix(s.m.answer.currentItem().key, "line ") }},
 	"details":       {[]string{"2"}, func(s *testScreen) bool { return s.m.log.showDetails && strings.Contains(s.text(), "Raw line") }},
 	"open":          {[]string{"3"}, onView(viewLog)},

@@ -6,19 +6,26 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
+// A dialog takes the place of the footer, and gets the keys until it closes.
+type dialog interface {
+	handleKey(m *Model, k tea.KeyMsg) tea.Cmd
+	draw(m *Model) []string
+}
+
 // menu is a one-line list of choices, each selected by a single key.
 type menu struct {
-	title string
-	items []menuItem
+	title    string
+	items    []menuItem
+	optional bool // any other key closes the menu and has its usual effect
 }
 
 type menuItem struct {
-	key, label string
+	key, label string // an item without a label is not listed
 	run        func(*Model) tea.Cmd
 }
 
 func (me *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
-	m.menu = nil
+	m.dialog = nil
 	for _, i := range me.items {
 		if i.key == k.String() {
 			return i.run(m)
@@ -27,18 +34,25 @@ func (me *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	if k.String() == "esc" {
 		return nil
 	}
+	if me.optional {
+		return m.handleKey(k)
+	}
 	return m.notifyError(sanitize(k.String()) + " is not an option: " + stripANSI(me.line(m)))
 }
+
+func (me *menu) draw(m *Model) []string { return append(m.noteLines(m.note), me.line(m)) }
 
 func (me *menu) line(m *Model) string {
 	parts := []string{m.styles.accent.Render(me.title)}
 	for _, i := range me.items {
-		parts = append(parts, m.styles.accent.Render(i.key)+" "+i.label)
+		if i.label != "" {
+			parts = append(parts, m.styles.accent.Render(i.key)+" "+i.label)
+		}
 	}
 	return strings.Join(parts, "  ")
 }
 
-// openCopyMenu opens the menu of things that can be copied.
+// openCopyMenu opens the menu of things that can be copied. If the cursor is on a command, it copies that at once.
 func (m *Model) openCopyMenu() tea.Cmd {
 	n := &menu{title: "copy"}
 	add := func(key, label string, do func(*Model) tea.Cmd) { n.items = append(n.items, menuItem{key, label, do}) }
@@ -49,7 +63,11 @@ func (m *Model) openCopyMenu() tea.Cmd {
 		n.items = nil
 		add("y", "selected lines", (*Model).copySelected)
 	}
-	if _, ok := m.currentCommand(); ok {
+	var copied tea.Cmd
+	if m.isOnCommand() {
+		n.title, n.optional, copied = "or copy", true, m.copyCommand()
+		add("c", "", func(*Model) tea.Cmd { return nil }) // out of habit, y is followed by c
+	} else if m.answer.nextCommand() >= 0 {
 		add("c", "command", (*Model).copyCommand)
 	}
 	add("p", "link", (*Model).copyReopenCommand)
@@ -57,6 +75,6 @@ func (m *Model) openCopyMenu() tea.Cmd {
 		add("f", "finding", (*Model).copyFinding)
 	}
 	add("v", "screen", (*Model).copyView)
-	m.menu = n
-	return nil
+	m.dialog = n
+	return copied
 }

@@ -42,7 +42,7 @@ type Model struct {
 
 	history         []historyEntry // undo stack for Esc
 	prompt          *prompt
-	menu            *menu
+	dialog          dialog
 	note            string // shown in the footer until the next key
 	noteIsError     bool
 	hideExplanation bool
@@ -277,7 +277,7 @@ func (m *Model) cancelScans() {
 	}
 }
 
-// handleKey sends k to the open prompt or menu, or else runs the enabled action that is bound to it.
+// handleKey sends k to the open prompt or dialog, or else runs the enabled action that is bound to it.
 func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	if k.Type == tea.KeyCtrlC {
 		m.done = true
@@ -286,7 +286,9 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
-	m.note = ""
+	if m.dialog == nil { // a dialog may show the note
+		m.note = ""
+	}
 	if m.log.activeSearch != nil {
 		m.log.activeSearch.pendingStep = 0 // any key cancels a pending jump to a match
 	}
@@ -295,8 +297,8 @@ func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 		return m.notifyError("open a prompt with /, f or : before pasting")
 	case m.prompt != nil:
 		return m.prompt.handleKey(m, k)
-	case m.menu != nil:
-		return m.menu.handleKey(m, k)
+	case m.dialog != nil:
+		return m.dialog.handleKey(m, k)
 	}
 	name := k.String()
 	var other *action

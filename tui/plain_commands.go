@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,7 +36,23 @@ func (p *plainSession) copy(n string) {
 			return
 		}
 	}
-	p.runTeaCmd(p.m.copyShellCommand(all[at]))
+	p.runTeaCmd(p.m.copy("“"+all[at].Command+"”", all[at].Paste))
+	p.printLabeled("Warning", all[at].Warning)
+}
+
+// shellCommands returns the actions of the selected finding that have a command.
+func (m *Model) shellCommands() (all []summary.Item) {
+	if d := m.answer.finding; d != nil {
+		for _, s := range summary.Actions(m.result, d) {
+			all = append(all, s.Items...)
+		}
+	}
+	return slices.DeleteFunc(all, func(item summary.Item) bool { return item.Command == "" })
+}
+
+// defaultCommandIndex returns the command to copy if none is selected: the first without a warning, or else the first.
+func defaultCommandIndex(all []summary.Item) int {
+	return max(0, slices.IndexFunc(all, func(item summary.Item) bool { return item.Warning == "" }))
 }
 
 func (p *plainSession) printEvidence() {

@@ -1,0 +1,120 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"zlog/internal/report/summary"
+)
+
+// addPlan adds the next steps. ignorePattern is what the ignore key hides on them.
+func (b *answerBuilder) addPlan(ignorePattern string, plan summary.Outline) {
+	for _, s := range plan.Steps {
+		b.addHeading(s.Title, "s: select, ↓: next, y: copy")
+		for i, step := range s.Items {
+			u := b.stepItem(step, step.Margin(1))
+			u.key, u.ignorePattern, u.inPlan = fmt.Sprint("step ", i), ignorePattern, true
+			if u.procedure = plan.Procedures[i]; len(u.procedure) > 0 {
+				b.addProcedure(u)
+			} else {
+				b.add(u)
+			}
+		}
+		b.addText(b.m.styles.dim.Render, s.Note)
+	}
+}
+
+// addProcedure adds a step that stands for a procedure, and the steps of that if it is unfolded.
+func (b *answerBuilder) addProcedure(parent answerItem) {
+	parent.folds, parent.open = true, b.unfolded(parent.key)
+	count := parent.procedure[len(parent.procedure)-1].Number
+	indent := strings.Repeat(" ", len(parent.step.Margin(1)))
+	label := plural(count, "step")
+	if !parent.open {
+		label += " (Enter: expand)"
+	}
+	parent.lines = append(parent.lines, indent+b.foldSymbol(parent.open)+" "+b.m.styles.dim.Render(label))
+	b.add(parent)
+	if !parent.open {
+		return
+	}
+	// The bar tells these steps from those of the plan once their parent has scrolled away.
+	bar := indent + b.m.styles.dim.Render(b.m.symbols.verticalBar) + " "
+	inner := &answerBuilder{m: b.m, w: b.w - width(bar)}
+	for i, step := range parent.procedure {
+		u := inner.stepItem(step, step.Margin(len(strconv.Itoa(count))))
+		u.key, u.parent = fmt.Sprint(parent.key, ".", i), parent.key
+		u.ignorePattern, u.inPlan = parent.ignorePattern, true
+		for k := range u.lines {
+			u.lines[k] = bar + u.lines[k]
+		}
+		b.add(u)
+	}
+}
+
+// addSections adds each section under its title. ignorePattern is what the ignore key hides on its items.
+func (b *answerBuilder) addSections(ignorePattern string, sections ...summary.Section) {
+	for _, s := range sections {
+		b.addHeading(s.Title, "")
+		for i, item := range s.Items {
+			u := b.stepItem(item, b.m.symbols.missing+" ")
+			u.key, u.ignorePattern = fmt.Sprint(cmp.Or(s.Label, s.Title), i), ignorePattern
+			if i == len(s.Items)-1 {
+				b.appendWrapped(&u, "", s.Note, b.m.styles.plain.Render)
+			}
+			b.add(u)
+		}
+	}
+}
+
+// stepItem lays out a step after lead. The warning is above the command, so that it is read first.
+func (b *answerBuilder) stepItem(step summary.Item, lead string) answerItem {
+	u := answerItem{step: step}
+	b.appendWrapped(&u, lead, step.Text, b.m.styles.plain.Render)
+	u.instructionLines = len(u.lines)
+	indent := strings.Repeat(" ", width(lead))
+	if step.Warning != "" {
+		style := b.m.styles.warning
+		if step.LosesData {
+			style = b.m.styles.failure
+		}
+		b.appendWrapped(&u, indent, "Warning: "+step.Warning, style.Render)
+	}
+	b.appendCode(&u, indent, step.Command)
+	if step.Write != "" {
+		b.appendWrapped(&u, indent, "Write:", b.m.styles.plain.Render)
+		b.appendCode(&u, indent, step.Write)
+	}
+	b.appendWrapped(&u, indent, step.Check, b.m.styles.plain.Render)
+	return u
+}
+
+// appendCode appends a command or the lines of a file to u. It keeps their indentation, and truncates nothing.
+func (b *answerBuilder) appendCode(u *answerItem, indent, code string) {
+	for line := range strings.Lines(code) {
+		text := strings.TrimLeft(line, " ")
+		margin := indent + "  " + line[:len(line)-len(text)]
+		for _, l := range wrap(sanitize(strings.TrimSpace(text)), max(1, b.w-1-len(margin))) {
+			u.lines = append(u.lines, margin+b.m.styles.command.Render(l))
+		}
+	}
+}
+
+// roomBeforeStep returns the number of lines that can still be added before the first step leaves the first screen.
+// Unfolded rows do not count, so that unfolding never changes the layout.
+func (b *answerBuilder) roomBeforeStep(plan summary.Outline) int {
+	frame := len(b.m.headlineRows()) + 3 // with the tabs, the "more lines" indicator and the footer
+	frame += b.m.stripHeight(b.page.strip)
+	trial := &answerBuilder{page: &answerPage{}, m: b.m, w: b.w}
+	for _, s := range plan.Steps {
+		shown := 1
+		if len(s.Items) > 1 && s.Items[1].Letter() != "" { // the first item is only the heading of a choice
+			shown++
+		}
+		s.Items, s.Note = s.Items[:shown], ""
+		trial.addPlan("", summary.Outline{Steps: []summary.Section{s}, Procedures: plan.Procedures})
+	}
+	return b.m.h - frame - (b.lineCount() - b.unfoldedLines) - min(trial.lineCount(), b.m.h/3)
+}
