@@ -2,6 +2,7 @@ package cmd
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -94,18 +95,8 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if err != nil {
 		return err
 	}
-	if sources := shared.Page.Result.Sources; len(sources) > 0 &&
-		!slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.Error == "" || s.Lines > 0 }) {
-		return errors.New("bundle: none of the input could be read, so no bundle was written")
-	}
-	if err := e.guardSavedOutput(output{file: bf.file}); err != nil {
-		return err
-	}
-	shared.Page.CreatedAt = opts.Time
-	opts.Analyzer.Limits = in.limits // with the calendar and time zone of the analysis
-	ctx, meter := e.showPhases(c.Context(), "redacting logs")
-	archive, err := bundle.Build(ctx, shared, opts)
-	if meter.stop(); err != nil {
+	archive, err := e.buildBundle(c.Context(), shared, opts, in, bf)
+	if err != nil {
 		return err
 	}
 	if err := x.mapLock.Write(shared.Redactor); err != nil {
@@ -123,6 +114,37 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 	if !e.quiet {
 		e.printBundleSummary(bf.file, archive)
 	}
+	e.printBundleWarnings(archive)
+	if bf.issue {
+		if err := e.writeIssueText(bf.file, shared, archive); err != nil {
+			return err
+		}
+	}
+	e.printRedactionSummary(shared.Redactor)
+	e.printLegend(shared.Redactor, shared.Page.Result, x.mapFile)
+	return nil
+}
+
+// buildBundle builds the archive for a redacted report, unless there is nothing to put in it.
+func (e *env) buildBundle(
+	ctx context.Context, shared *bundle.Report, opts bundle.Options, in *inputFlags, bf *bundleFlags,
+) (*bundle.Archive, error) {
+	wasRead := func(s diagnosis.Source) bool { return s.Error == "" || s.Lines > 0 }
+	if sources := shared.Page.Result.Sources; len(sources) > 0 && !slices.ContainsFunc(sources, wasRead) {
+		return nil, errors.New("bundle: none of the input could be read, so no bundle was written")
+	}
+	if err := e.guardSavedOutput(output{file: bf.file}); err != nil {
+		return nil, err
+	}
+	shared.Page.CreatedAt = opts.Time
+	opts.Analyzer.Limits = in.limits // with the calendar and time zone of the analysis
+	ctx, meter := e.showPhases(ctx, "redacting logs")
+	defer meter.stop()
+	return bundle.Build(ctx, shared, opts)
+}
+
+// printBundleWarnings prints how the bundle differs from its input.
+func (e *env) printBundleWarnings(archive *bundle.Archive) {
 	if diff := archive.Manifest.Difference; diff != "" {
 		fmt.Fprintf(e.err, "Warning: even the whole logs give a different diagnosis once they are redacted: %s.\n"+
 			"  The reports in the bundle have the original diagnosis. Ask the recipient to rely on them.\n",
@@ -132,14 +154,6 @@ func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, b
 		fmt.Fprintf(e.err, "Left out, because zlog can redact only the logs and evidence that it recognizes:\n  %s\n",
 			strings.Join(mapSlice(names, textutil.Escape), "\n  "))
 	}
-	if bf.issue {
-		if err := e.writeIssueText(bf.file, shared, archive); err != nil {
-			return err
-		}
-	}
-	e.printRedactionSummary(shared.Redactor)
-	e.printLegend(shared.Redactor, shared.Page.Result, x.mapFile)
-	return nil
 }
 
 // bundleOptions translates the flags and loads the rules that the bundle is checked with.

@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"zlog/internal/base/testscope"
-	"zlog/internal/share/bundle"
-	"zlog/parser"
 )
 
 // unusualInputs writes logs that cover every verdict, and the forms in which a cited line differs from its record.
@@ -116,22 +114,6 @@ func TestOutput_EscapeSequencesNeverPass(t *testing.T) {
 		for _, color := range []string{"never", "always"} {
 			if out, errOut, _ := zlog(t, "", append(args, "--color", color)...); strings.Contains(out+errOut, "\x1b[7m") {
 				t.Errorf("%q with --color %s printed an escape sequence: %q", args, color, out+errOut)
-			}
-		}
-	}
-}
-
-func TestTUI_SavedReportIsRedacted(t *testing.T) {
-	t.Parallel()
-	dir, secrets := secretLog(t)
-	_, l, last := loadTUI(t, false, nil, dir)
-	for _, format := range formatNames() {
-		var b strings.Builder
-		logs := bundle.Input{Limits: parser.DefaultLimits(), Open: l.Sources}
-		must(t, testEnv(nil).writeRedacted(t.Context(), logs, format, &b, last.Result))
-		for _, secret := range secrets {
-			if strings.Contains(b.String(), secret) {
-				t.Errorf("the %s report contains %q", format, secret)
 			}
 		}
 	}

@@ -22,7 +22,6 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
-	"zlog/parser"
 )
 
 // sharedOutputs is everything that zlog shares about one input at one level.
@@ -147,21 +146,6 @@ func askAssistantTools(t *testing.T, args ...string) map[string]string {
 		call("trace_dial", fmt.Sprintf(`{"service":%q}`, d.Service), nil)
 	}
 	return results
-}
-
-// savedByTUI returns the report that the key r saves.
-func savedByTUI(t *testing.T, input string) string {
-	t.Helper()
-	e := &env{pack: builtinPack}
-	in := bundle.Input{Limits: parser.DefaultLimits(), Open: func() []*parser.Source {
-		sources, _ := parser.Expand([]string{input}, nil, parser.DefaultLimits())
-		return sources
-	}}
-	o, err := e.analyzeForNames(t.Context(), in)
-	must(t, err)
-	var b strings.Builder
-	must(t, e.writeRedacted(t.Context(), in, "html", &b, o.Result))
-	return b.String()
 }
 
 // findWord returns the text around the first occurrence of word that is not part of a longer word, or "".

@@ -20,7 +20,6 @@ import (
 	"zlog/internal/input/fileio"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/report"
-	"zlog/internal/share/bundle"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/loader"
@@ -110,13 +109,12 @@ func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []str
 	opt := tui.Options{
 		Updates: l.Updates(), Log: l.Log(), Meaning: l.Meaning, RuleLines: l.RuleLines,
 		Report: e.writeUnredacted, Kinds: formatsByReadability(),
-		Redacted: func(format string, w io.Writer, r *diagnosis.Result) error {
-			logs := bundle.Input{Limits: in.limits, Open: l.Sources}
-			return e.writeRedacted(progress.With(ctx, &saving), logs, format, w, r)
+		WriteTicket: func(t tui.Ticket, w io.Writer) (string, error) {
+			return e.writeTicket(progress.With(ctx, &saving), in, l, t, w)
 		},
-		RedactionPhase: saving.String,
-		Load:           func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
-		Args:           reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
+		TicketPhase: saving.String,
+		Load:        func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
+		Args:        reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
 		ASCII: sf.ascii || asciiLocale(), Color: e.enableColorIfWanted(e.out), Width: terminalWidth(e.out),
 	}
 	if !in.noIgnore {

@@ -21,7 +21,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/share/bundle"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/loader"
@@ -118,8 +117,8 @@ func newTUIDriver(t testing.TB, l *loader.Loader, last tui.Update, opt tui.Optio
 	close(updates)
 	e := testEnv(nil)
 	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.Log(), l.Meaning, l.RuleLines, e.writeUnredacted
-	opt.Redacted = func(kind string, w io.Writer, r *diagnosis.Result) error {
-		return e.writeRedacted(t.Context(), bundle.Input{Limits: parser.DefaultLimits(), Open: l.Sources}, kind, w, r)
+	opt.WriteTicket = func(ticket tui.Ticket, w io.Writer) (string, error) {
+		return e.writeTicket(t.Context(), &inputFlags{limits: parser.DefaultLimits()}, l, ticket, w)
 	}
 	opt.Kinds = []string{"text", "json"}
 	if opt.Dir == "" {

@@ -180,7 +180,7 @@ func investigateActions() []action {
 			disabledHint: "needs a finding", run: (*Model).showReasoning},
 		{name: "changes", key: newBinding("C", "what changed", "C"), footerRank: 3,
 			enabled: (*Model).hasTimeRange, disabledHint: "needs timestamps", run: (*Model).showChanges},
-		{name: "about", key: newBinding("a", "focus", "a"), footerRank: 4,
+		{name: "about", key: newBinding("a", "focus", "a"), footerRank: 5,
 			enabled: analyzed, disabledHint: "not until the analysis finishes",
 			run: func(m *Model) tea.Cmd { return m.openPrompt(promptFocus) }},
 		{name: "about-line", key: newBinding("A", "focus on this line's circuit, service or node", "A"),
@@ -320,10 +320,13 @@ func exportActions() []action {
 				return cmd
 			}},
 		{name: "save", key: newBinding("^s", "save this view (unredacted)", "ctrl+s"), run: (*Model).save},
+		{name: "ticket", key: newBinding("T", "ticket", "T"), footerRank: 2,
+			enabled: answered, disabledHint: "not until the analysis finishes",
+			run: func(m *Model) tea.Cmd { m.dialog = &ticketDialog{}; return nil }},
 		{
 			name:         "report",
-			key:          newBinding("r", "save report", "r"),
-			footerRank:   7,
+			key:          newBinding("r", "report", "r"),
+			footerRank:   5,
 			enabled:      answered,
 			run:          func(m *Model) tea.Cmd { return m.writeReport("") },
 			disabledHint: "not until the analysis finishes",
@@ -354,7 +357,7 @@ func timeActions() []action {
 		{
 			name:         "earlier",
 			key:          newBinding("h/←", "earlier", "h", "left"),
-			footerRank:   3,
+			footerRank:   2,
 			enabled:      timed,
 			disabledHint: hintTimeOnly,
 			run:          step(-1),
@@ -362,7 +365,7 @@ func timeActions() []action {
 		{
 			name:         "later",
 			key:          newBinding("l/→", "later", "l", "right"),
-			footerRank:   3,
+			footerRank:   2,
 			enabled:      timed,
 			disabledHint: hintTimeOnly,
 			run:          step(1),

@@ -56,6 +56,7 @@ func (m *Model) frame() []string {
 		lines = append(lines, m.drawStrip(m.w, len(lines))...)
 	}
 	bottom := m.bottomLines()
+	lines = lines[:max(0, min(len(lines), m.h-len(bottom)))] // a dialog may cover the time strip
 	m.bodyTop = len(lines)
 	body := m.h - len(lines) - len(bottom)
 	var over []string
@@ -326,13 +327,18 @@ func (m *Model) footer(w int) string {
 		if a.footerRank == 1 && m.w >= 72 { // pad, so that the following keys do not shift
 			h.Desc = fmt.Sprintf("%-*s", len("show details"), h.Desc)
 		}
-		t := m.styles.accent.Render(h.Key) + " " + h.Desc + "  "
+		t := m.keyHint(h.Key, h.Desc)
 		if width(b.String())+width(t) > room {
 			continue
 		}
 		b.WriteString(t)
 	}
 	return b.String() + help
+}
+
+// keyHint renders a key and what it does, followed by a gap.
+func (m *Model) keyHint(key, desc string) string {
+	return m.styles.accent.Render(key) + " " + desc + "  "
 }
 
 // heading renders title in a horizontal rule of w cells. The string right is placed at the end of the rule if it fits.

@@ -49,3 +49,15 @@ func TestHelp_RunsTheRowThatWasSearchedFor(t *testing.T) {
 		}
 	}
 }
+
+func TestHelp_FindsTheTicket(t *testing.T) {
+	for _, typed := range []string{"ticket", "export", "bundle"} {
+		s := newTestScreen(t, 80, 24)
+		if !strings.Contains(s.text(), "T ticket") {
+			t.Fatalf("the footer lacks the key:\n%s", s.text())
+		}
+		if s.press("?", typed, "enter"); !strings.Contains(s.text(), "Save a ticket") {
+			t.Errorf("%q does not lead to the ticket:\n%s", typed, s.text())
+		}
+	}
+}

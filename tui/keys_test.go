@@ -75,6 +75,7 @@ var keyTests = map[string]struct {
 	"report": {nil, func(s *testScreen) bool {
 		return s.onlyFileContent() == "text" && strings.Contains(unwrappedText(s), "zlog-report.txt")
 	}},
+	"ticket":    {nil, shows("[standard]")},
 	"open-more": {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptOpen }},
 	"earlier": {[]string{"3"}, func(s *testScreen) bool {
 		return s.m.cursorTime.Before(sampleStart.Add(9*time.Second)) && s.m.view == viewTime

@@ -172,6 +172,8 @@ func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 		return m.handleCompareMsg(msg)
 	case noteMsg:
 		m.note, m.noteIsError = msg.text, msg.isError
+	case *receipt:
+		m.dialog, m.note = msg, ""
 	case savingMsg:
 		m.notify(msg.text)
 		return msg.next

@@ -157,12 +157,9 @@ func newTestScreen(t *testing.T, w, h int) *testScreen {
 			_, err := io.WriteString(w, kind)
 			return err
 		},
-		Redacted: func(kind string, w io.Writer, r *diagnosis.Result) error {
-			if kind == "markdown" {
-				kind = fmt.Sprintf("## %s\n\n%d finding\n", r.Diagnoses[0].Title, len(r.Diagnoses))
-			}
-			_, err := io.WriteString(w, kind)
-			return err
+		WriteTicket: func(ticket Ticket, w io.Writer) (string, error) {
+			_, err := io.WriteString(w, ticket.Format)
+			return "Kept words: acme\n", err
 		},
 		RuleLines: func(_ context.Context, _ string, found func(string, int)) error {
 			found("logs/ctrl1.log", 10)
@@ -214,7 +211,7 @@ func (s *testScreen) runCmd(cmd tea.Cmd) {
 		for _, c := range msg {
 			s.runCmd(c)
 		}
-	case noteMsg, reanalyzedMsg, savingMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg, *foldedRows:
+	case noteMsg, *receipt, reanalyzedMsg, savingMsg, scanProgressMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareLoadedMsg, surveyMsg, *foldedRows:
 		s.send(msg)
 	default:
 		s.sent = append(s.sent, fmt.Sprintf("%T", msg))

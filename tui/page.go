@@ -46,6 +46,9 @@ func (p *listPage) row() int    { return p.cur }
 // clipToViewport trims the lines in out to h lines that include the one at index cursor, and makes them clickable,
 // starting at screen row y. rowAt holds the list row of each line, or -1 for a separator.
 func (m *Model) clipToViewport(out []string, rowAt []int, cursor, y, w, h int) []string {
+	if h <= 0 {
+		return nil
+	}
 	if over := len(out) - h; over > 0 {
 		from := min(over, max(0, cursor-h+3)) // leave room for separators below the cursor
 		out, rowAt = out[from:from+h], rowAt[from:from+h]

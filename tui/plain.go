@@ -146,7 +146,7 @@ func plainCommands() []plainCommand {
 		{
 			[]string{"report", "r"},
 			"[KIND]",
-			"save a redacted report",
+			"save a redacted ticket; KIND is html, markdown, bundle or another report format",
 			func(p *plainSession, a string) { p.runTeaCmd(p.m.writeReport(a)) },
 		},
 		{[]string{"help", "h", "?"}, "", "show this list", func(p *plainSession, _ string) { p.printHelp() }},
@@ -237,6 +237,11 @@ func (p *plainSession) runTeaCmd(cmd tea.Cmd) {
 			break
 		}
 		_, cmd = p.m.Update(msg)
+		if r, ok := msg.(*receipt); ok {
+			for _, line := range sanitizeLines(r.saved + "\n" + r.notes) {
+				p.printWrapped("%s", line)
+			}
+		}
 		if _, ok := msg.(savingMsg); ok {
 			p.printNote()
 			_ = p.out.Flush()

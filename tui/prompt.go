@@ -349,7 +349,7 @@ func (m *Model) paletteItems() []promptItem {
 		c.run = func(m *Model) tea.Cmd { return m.notifyError(a.name + ": " + a.disabledHint) }
 		not = append(not, c)
 	}
-	for _, kind := range m.opt.Kinds {
+	for _, kind := range append(slices.Clip(m.opt.Kinds), BundleFormat) {
 		here = append(here, promptItem{name: "report " + kind, desc: "save a redacted report as " + kind, enabled: true,
 			run: func(m *Model) tea.Cmd { return m.writeReport(kind) }})
 	}

@@ -72,22 +72,3 @@ func savedNote(what, name string, err error) tea.Msg {
 	}
 	return noteMsg{text: what + " saved to " + name}
 }
-
-// writeReport saves a redacted report in the given format, or in the preferred one if kind is empty.
-func (m *Model) writeReport(kind string) tea.Cmd {
-	if m.resultVersion == 0 {
-		return m.notifyError("the analysis has not finished yet")
-	}
-	if kind == "" && len(m.opt.Kinds) > 0 {
-		kind = m.opt.Kinds[0]
-	}
-	ext := map[string]string{"text": ".txt", "markdown": ".md"}[kind]
-	if ext == "" {
-		ext = "." + kind
-	}
-	result, dir, write := m.result, m.opt.Dir, m.opt.Redacted
-	return whileSaving(m.opt.RedactionPhase, func() tea.Msg {
-		name, err := writeNewFile(dir, "zlog-report", ext, func(w io.Writer) error { return write(kind, w, result) })
-		return savedNote("redacted report", name, err)
-	})
-}

@@ -96,10 +96,10 @@ type Options struct {
 	// RuleLines calls found for each line that matches a signature whose ID matches pattern, which may contain *.
 	RuleLines func(ctx context.Context, pattern string, found func(source string, line int)) error
 	Report    func(kind string, w io.Writer, r *diagnosis.Result) error // kind is one of Kinds
-	Redacted  func(kind string, w io.Writer, r *diagnosis.Result) error // like Report, but redacted and slow
 	Kinds     []string                                                  // report formats, preferred first
-	// RedactionPhase returns what Redacted is doing. It may be nil.
-	RedactionPhase func() string
+	// WriteTicket writes a redacted report or bundle, and returns notes to read before sharing it. It is slow.
+	WriteTicket func(t Ticket, w io.Writer) (notes string, err error)
+	TicketPhase func() string // returns what WriteTicket is doing; may be nil
 	// Accept ignores a finding or message type in later analyses. Calling undo reverts that.
 	Accept    func(pattern, reason string) (undo func() error, err error)
 	Reanalyze func() (Update, error)             // slow; required with Accept

@@ -80,8 +80,8 @@ func (l *Loader) filePaths() []string {
 // isTUIOutput reports whether the TUI itself saved the file. Such files are not followed.
 func isTUIOutput(name string) bool {
 	base := filepath.Base(name)
-	return strings.HasPrefix(base, "zlog-view") || strings.HasPrefix(base, "zlog-copy") ||
-		strings.HasPrefix(base, "zlog-report")
+	return slices.ContainsFunc([]string{"zlog-view", "zlog-copy", "zlog-report", "zlog-bundle"},
+		func(prefix string) bool { return strings.HasPrefix(base, prefix) })
 }
 
 // allInputs returns a snapshot of the inputs.

@@ -38,7 +38,8 @@ func (l *Loader) indexAll(ctx context.Context) error {
 // redate corrects the index with the dates that the analysis has learned from one log about another.
 func (l *Loader) redate(ctx context.Context) error {
 	opt := parser.Options{Limits: l.analysis.Limits, IncludeUnstructured: true}
-	for _, src := range l.Sources() {
+	open := l.freezeInput()
+	for _, src := range open() {
 		l.index.Redate(func(emit func(*event.Event)) { src.Read(ctx, opt, emit) })
 	}
 	l.index.Merge()

@@ -100,17 +100,35 @@ func (l *Loader) Updates() <-chan tui.Update { return l.updates }
 // Log returns the records loaded so far.
 func (l *Loader) Log() tui.Log { return l.index }
 
-// Sources returns the input loaded so far, to be read again from the start.
-func (l *Loader) Sources() []*parser.Source {
-	var out []*parser.Source
-	for _, f := range l.allInputs() {
-		if f.spooler != nil {
-			out = append(out, l.newSource(f.src.Name, f.spooler.newReader()))
-		} else {
-			out = append(out, f.src)
+// Snapshot analyzes the input loaded so far. open returns that input again, without the lines that a pipe or a followed
+// file has gained since, whose names redaction would not know. It must not be called before the first result.
+func (l *Loader) Snapshot(ctx context.Context) (o *analysis.Outcome, open func() []*parser.Source, err error) {
+	l.analyzing.Lock()
+	defer l.analyzing.Unlock()
+	open = l.freezeInput()
+	o, err = l.diagnose(ctx, open())
+	return o, open, err
+}
+
+// freezeInput returns a function that opens the input loaded so far from its start.
+func (l *Loader) freezeInput() func() []*parser.Source {
+	inputs := l.allInputs()
+	sizes := make([]int64, len(inputs))
+	for i, in := range inputs {
+		if in.spooler != nil {
+			sizes[i] = in.spooler.completeLineBytes()
 		}
 	}
-	return out
+	return func() (sources []*parser.Source) {
+		for i, in := range inputs {
+			src := in.src
+			if in.spooler != nil {
+				src = l.newSource(src.Name, io.NewSectionReader(in.spooler.spool, 0, sizes[i]))
+			}
+			sources = append(sources, src)
+		}
+		return sources
+	}
 }
 
 // Reanalyze analyzes the input loaded so far again, and returns the latest update. It must not be called before the

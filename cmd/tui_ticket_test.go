@@ -1,0 +1,70 @@
+package cmd
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/parser"
+	"zlog/tui"
+	"zlog/tui/loader"
+)
+
+func ticketText(t *testing.T, l *loader.Loader, format string) string {
+	t.Helper()
+	var b strings.Builder
+	in := &inputFlags{limits: parser.DefaultLimits()}
+	_, err := testEnv(nil).writeTicket(t.Context(), in, l, tui.Ticket{Format: format, Level: "standard"}, &b)
+	must(t, err)
+	return b.String()
+}
+
+// savedByTUI returns the report that the key r saves.
+func savedByTUI(t *testing.T, input string) string {
+	t.Helper()
+	_, l, _ := loadTUI(t, false, nil, input)
+	return ticketText(t, l, "html")
+}
+
+func TestTUI_SavedReportIsRedacted(t *testing.T) {
+	t.Parallel()
+	dir, secrets := secretLog(t)
+	_, l, _ := loadTUI(t, false, nil, dir)
+	for _, format := range formatNames() {
+		text := ticketText(t, l, format)
+		for _, secret := range secrets {
+			if strings.Contains(text, secret) {
+				t.Errorf("the %s report contains %q", format, secret)
+			}
+		}
+	}
+}
+
+func TestTUI_TicketEqualsThatOfTheCommand(t *testing.T) {
+	t.Parallel()
+	logs, _ := secretLog(t)
+	_, l, last := loadTUI(t, false, nil, logs)
+	for _, test := range []struct{ keys, file, command, level string }{
+		{"T", "zlog-report.md", "report", "standard"},
+		{"Tjjl", "zlog-bundle.tar.gz", "bundle", "strict"},
+	} {
+		dir, reference := t.TempDir(), filepath.Join(t.TempDir(), test.file)
+		s := newTUIDriver(t, l, last, tui.Options{Dir: dir})
+		s.resize(80, 24)
+		if s.press(test.keys, "enter"); !strings.Contains(s.text(), "Replaced ") {
+			t.Errorf("the summary of the redaction is not shown:\n%s", s.text())
+		}
+		args := []string{test.command, logs, "--level", test.level, "-o", reference}
+		newEnv(nil, io.Discard, io.Discard, builtinPack).run(t.Context(), args)
+		want, err := os.ReadFile(reference)
+		must(t, err)
+		got, err := os.ReadFile(filepath.Join(dir, test.file))
+		must(t, err)
+		if !bytes.Equal(got, want) {
+			t.Errorf("%s differs from the output of zlog %s", test.file, test.command)
+		}
+	}
+}
