@@ -61,7 +61,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 				t.Errorf("%s: neither the error nor a lane is on the first screen:\n%s", dir, got)
 			}
 		} else if len(last.Result.Timeline.Lanes) > 0 && last.Result.Timeline.To.Sub(last.Result.Timeline.From.Time) > time.Second &&
-			!regexp.MustCompile(`(?m)^ \S+ +(\(\S+ +)?[│━≈█╳┅]{15}`).MatchString(got) {
+			!regexp.MustCompile(`(?m)^ \S.{8,30} [│━≈█╳┅]{15}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)
 		}
 		if strings.Contains(got, "▌1. ") { // Enter would copy the step

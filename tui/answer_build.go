@@ -14,14 +14,14 @@ import (
 type stripSize int
 
 const (
-	wholeStrip stripSize = iota
-	histogramOnly
+	wholeStrip   stripSize = iota
+	compactStrip           // the first failing service, or else the histogram
 	noStrip
 )
 
 // build regenerates the page's items for width w, below the largest time strip that leaves room for the first step.
 func (p *answerPage) build(m *Model, w int) {
-	for _, p.strip = range []stripSize{wholeStrip, histogramOnly, noStrip} {
+	for _, p.strip = range []stripSize{wholeStrip, compactStrip, noStrip} {
 		if p.layOut(m, w) {
 			return
 		}
@@ -45,6 +45,7 @@ func (p *answerPage) layOut(m *Model, w int) (showsStep bool) {
 		p.laterIncident = summary.ForFinding(m.result, list.all[i].Finding)
 	}
 	p.lanes = rankLanes(m.result, root)
+	p.services = m.failingServices(root)
 	b := &answerBuilder{page: p, m: m, w: w}
 	if list.count > 1 {
 		b.addIncidentList(list.all[:list.count], i)
@@ -117,6 +118,9 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	if isReported {
 		b.addCause(root.incident, a)
 		b.addLabeled("Impact", a.Impact)
+		if d.Dial != nil {
+			b.addDialPath(d.Dial.Path, "")
+		}
 	} else {
 		b.addText(b.m.styles.dim.Render, string(d.Severity)+" · "+describeTime(a.Clock, root.finding))
 		b.addText(b.m.styles.plain.Render, root.finding.Title)
@@ -129,7 +133,8 @@ func (b *answerBuilder) addFinding(root *chainLink) {
 	b.addPlan(d.ID, plan)
 	b.addWarnings(b.m.overallSummary().Limitations)
 	if isReported {
-		b.addCourse(a)
+		b.addMembers(a.Members)
+		b.addTurns(a.TurnsBelowHeadline())
 	}
 	b.addSections(d.ID, plan.Confirmation...)
 	b.addDetails(d)
@@ -150,16 +155,6 @@ func (b *answerBuilder) addCause(in *incident, a *summary.Answer) {
 		b.addLabeled("Caused by", summary.Title(in.cause.Finding))
 	}
 	b.addText(b.m.styles.plain.Render, a.Cause)
-}
-
-// addCourse adds the members, the dial path and the phases of the incident that a describes.
-func (b *answerBuilder) addCourse(a *summary.Answer) {
-	b.addMembers(a.Members)
-	if dial := a.Finding.Dial; dial != nil && len(dial.Path) > 0 {
-		b.addHeading("Dial path", "")
-		b.addDialPath(dial.Path, "")
-	}
-	b.addTurns(a.TurnsBelowHeadline())
 }
 
 // addTurns adds the account of an outage, if there is one.

@@ -21,6 +21,7 @@ type answerPage struct {
 	strip           stripSize
 	unfolded        map[string]bool      // by item key, the rows that the user has unfolded or folded
 	lanes           []rankedLane         // ordered for the chosen incident
+	services        []serviceLane        // those that fail in the chosen incident
 	finding         *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
 	laterIncident   *summary.Answer      // of the chosen incident, if it is in the list but not the first
 	bestEvidenceKey string               // item key of the most informative evidence line

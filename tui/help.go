@@ -110,6 +110,7 @@ func symbolHelp(s *symbols) HelpGroup {
 		{s.leader + " " + s.follower, "The node is the Raft leader; is running"},
 		{s.candidate + " " + s.disconnected, "The node has no leader; lost a connection"},
 		{s.down + " " + s.incident, "The node is down; an incident"},
+		{s.follower + " " + s.disconnected + " " + s.down, "A service's dials work; some fail; all fail"},
 		{s.critical + " " + s.warning + " " + s.bullet + " " + s.dot, "Error, warning, info and other log levels"},
 		{s.evidence + " " + s.mark, "Evidence; a line that you marked"},
 	}}

@@ -106,54 +106,17 @@ func rankLanes(r *diagnosis.Result, root *chainLink) []rankedLane {
 	return out
 }
 
-// chooseLanes returns at most room of the ranked lanes. If they do not all fit, uninvolved nodes are left out, and the
-// last lane goes to an affected node rather than to one more of those that report the fault.
+// chooseLanes returns at most room of the ranked lanes. If they do not all fit, the last lane goes to an affected node
+// rather than to one more of those that report the fault.
 func chooseLanes(ranked []rankedLane, room int) []rankedLane {
 	if len(ranked) <= room {
 		return ranked
 	}
 	out := slices.Clone(ranked[:room])
-	if ranked[0].part < peer {
-		out = slices.DeleteFunc(out, func(l rankedLane) bool { return l.part == uninvolved })
-	}
 	if i := slices.IndexFunc(ranked, func(l rankedLane) bool { return l.part.isAffected() }); i >= room && room > 1 {
 		out[room-1] = ranked[i]
 	}
 	return out
-}
-
-// countLanesWorthShowing returns how many of the ranked lanes to show, between least and most: all of them if they fit,
-// and otherwise those up to the last one in which something happens.
-func countLanesWorthShowing(ranked []rankedLane, least, most int) int {
-	n := most
-	for len(ranked) > most && n > least && ranked[n-1].isSteady() {
-		n--
-	}
-	return n
-}
-
-// isSteady reports whether the lane shows only that its node runs.
-func (l rankedLane) isSteady() bool {
-	changes := func(s diagnosis.Span) bool { return s.State != "up" && s.State != "unseen" }
-	return len(l.Links) == 0 && !slices.ContainsFunc(l.Spans, changes)
-}
-
-// visibleLanes returns the lanes that the time strip shows at the current screen height.
-func (m *Model) visibleLanes() []rankedLane {
-	ranked, room := m.answer.lanes, 0
-	switch {
-	case m.h >= 45:
-		room = countLanesWorthShowing(ranked, 5, 9)
-	case m.h >= 28:
-		room = 5
-	case m.h >= 24 && len(ranked) > 3 && ranked[3].part <= affectedClient:
-		room = 4
-	case m.h >= 20:
-		room = 3
-	case m.h >= 16:
-		room = 2
-	}
-	return chooseLanes(ranked, room)
 }
 
 // isUninvolved reports whether an incident is selected and node has no part in it.

@@ -40,25 +40,13 @@ func TestChooseLanes(t *testing.T) {
 		{"no room", site, 0, ""},
 	} {
 		var got []string
-		for _, l := range chooseLanes(rankLanes(r, test.root), test.room) {
+		m := New(Options{})
+		m.answer.lanes = rankLanes(r, test.root)
+		for _, l := range m.chooseStripRows(test.room, sampleStart, sampleStart).nodes {
 			got = append(got, l.Node)
 		}
 		if strings.Join(got, " ") != test.want {
 			t.Errorf("%s: got %v, want %s", test.name, got, test.want)
-		}
-	}
-}
-
-func TestCountLanesWorthShowing(t *testing.T) {
-	for states, want := range map[string]int{
-		"up up up up up": 2, "up up down up up": 3, "up up up leader up": 4, "up up up up down": 2, "up up up up": 4,
-	} {
-		var lanes []rankedLane
-		for state := range strings.FieldsSeq(states) {
-			lanes = append(lanes, rankedLane{Lane: &diagnosis.Lane{Spans: []diagnosis.Span{{State: state}}}})
-		}
-		if got := countLanesWorthShowing(lanes, 2, 4); got != want {
-			t.Errorf("%s: got %d, want %d", states, got, want)
 		}
 	}
 }

@@ -12,13 +12,13 @@ func (sym *symbols) stateSymbol(s string) string {
 	switch s {
 	case "leader":
 		return sym.leader
-	case "follower", "up", "running", "starting":
+	case "follower", "up", "running", "starting", dialsWork:
 		return sym.follower
-	case "cut":
+	case "cut", someDialsFail:
 		return sym.disconnected
 	case "candidate", "waiting", "seeking":
 		return sym.candidate
-	case "stopped", "gone", "down":
+	case "stopped", "gone", "down", dialsFail:
 		return sym.down
 	case "unseen", "":
 		return sym.silent
@@ -28,11 +28,11 @@ func (sym *symbols) stateSymbol(s string) string {
 
 func (s *styles) stateStyle(state string) func(...string) string {
 	switch state {
-	case "leader":
+	case "leader", dialsWork:
 		return s.good.Render
-	case "candidate", "waiting", "starting", "seeking", "cut":
+	case "candidate", "waiting", "starting", "seeking", "cut", someDialsFail:
 		return s.warning.Render
-	case "stopped", "gone", "down", "incident":
+	case "stopped", "gone", "down", "incident", dialsFail:
 		return s.failure.Render
 	case "follower", "up", "running":
 		return s.accent.Render
@@ -41,7 +41,10 @@ func (s *styles) stateStyle(state string) func(...string) string {
 }
 
 // statePriority ranks the states that share a column, so that an outage narrower than a column is still visible.
-var statePriority = map[string]int{"down": 5, "seeking": 4, "cut": 3, "leader": 2, "up": 1}
+var statePriority = map[string]int{
+	"down": 5, "seeking": 4, "cut": 3, "leader": 2, "up": 1,
+	dialsFail: 5, someDialsFail: 3, dialsWork: 1,
+}
 
 // laneStateBetween returns the highest-priority state of lane l between from and to.
 func laneStateBetween(l *diagnosis.Lane, from, to time.Time) string {

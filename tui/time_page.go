@@ -130,7 +130,12 @@ func (m *Model) sharedTimeNote() string {
 // legend explains the symbols that occur in the lanes.
 func (m *Model) legend(w int) string {
 	occurs := map[string]bool{}
-	for _, l := range m.visibleLanes() {
+	for _, service := range m.strip.rows.services {
+		for _, run := range service.runs {
+			occurs[stateOfRun(run)] = true
+		}
+	}
+	for _, l := range m.strip.rows.nodes {
 		occurs["cut"] = occurs["cut"] || len(l.Links) > 0
 		for _, s := range l.Spans {
 			occurs[s.State] = true
@@ -138,6 +143,7 @@ func (m *Model) legend(w int) string {
 	}
 	line := ""
 	for _, s := range []struct{ state, label string }{
+		{dialsWork, dialsWork}, {someDialsFail, someDialsFail}, {dialsFail, dialsFail},
 		{"leader", "leader"}, {"up", "running"}, {"cut", "connection down"}, {"seeking", "no leader"}, {"down", "down"},
 		{"unseen", "no log"},
 	} {
@@ -248,10 +254,10 @@ func (m *Model) rankedStates() []diagnosis.State {
 }
 
 // nodeStateTable renders each node's state at the cursor time in at most h lines. If the nodes do not all fit, it shows
-// those that have a visible lane.
+// those that are closest to the incident.
 func (m *Model) nodeStateTable(w, h int) []string {
 	all := m.rankedStates()
-	if lanes := m.visibleLanes(); len(all)+2 > h {
+	if lanes := chooseLanes(m.answer.lanes, m.laneRoom()); len(all)+2 > h {
 		all = slices.DeleteFunc(all, func(s diagnosis.State) bool {
 			return !slices.ContainsFunc(lanes, func(l rankedLane) bool { return l.Node == s.Node })
 		})

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"math/bits"
 	"slices"
@@ -15,11 +16,12 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// timeStrip is the timeline above every page: one lane per node, a histogram of warnings and errors, and the cursor
-// time. It shows the whole log, but zooms in automatically on a short incident that contains the cursor.
+// timeStrip is the timeline above every page: lanes for services and nodes, a histogram of warnings and errors, and the
+// cursor time. It shows the whole log, but zooms in automatically on a short incident that contains the cursor.
 type timeStrip struct {
 	from, to     time.Time
 	cols         int
+	rows         stripRows
 	zoomLevel    int          // how often the range is halved; 0 is automatic, -1 is the whole log
 	center       time.Time    // center of the range while zoomed in
 	counts       []int        // warnings and errors per column
@@ -42,35 +44,53 @@ type histogramMsg struct {
 
 // chooseRange sets the time range to show.
 func (s *timeStrip) chooseRange(m *Model) {
-	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
-	s.from, s.to = a, b
-	if !b.After(a) {
+	start, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
+	s.from, s.to = start, end
+	if !end.After(start) || s.zoomLevel < 0 {
 		return
 	}
 	if s.zoomLevel > 0 {
-		s.centerOn(a, b, max(b.Sub(a)>>s.zoomLevel, time.Second), m.cursorTime)
+		s.centerOn(start, end, max(end.Sub(start)>>s.zoomLevel, time.Second), m.cursorTime)
 		return
 	}
-	d := m.answer.finding
-	if s.zoomLevel < 0 || d == nil || d.First.IsZero() {
-		return
-	}
-	from, to := latestOccurrenceRange(d)
-	pad := max(to.Sub(from)/2, 15*time.Second)
-	from, to = from.Add(-pad), to.Add(pad)
-	if to.Sub(from) < b.Sub(a)/4 && (m.cursorTime.IsZero() || !m.cursorTime.Before(from) && !m.cursorTime.After(to)) {
-		s.from, s.to = event.Later(a, from), event.Earlier(b, to)
+	if from, to := m.incidentRange(); m.cursorTime.IsZero() || isBetween(m.cursorTime, from, to) {
+		s.from, s.to = event.Later(start, from), event.Earlier(end, to)
 	}
 }
 
-// updateWidthAndRange sets the strip's width and time range. It must be called before drawing or counting.
+// incidentRange returns the time around the selected incident if that is short, or else that of the whole log.
+func (m *Model) incidentRange() (from, to time.Time) {
+	start, end := m.result.Timeline.From.Time, m.result.Timeline.To.Time
+	d := m.answer.finding
+	if d == nil || d.First.IsZero() {
+		return start, end
+	}
+	from, to = latestOccurrenceRange(d)
+	pad := max(to.Sub(from)/2, 15*time.Second)
+	if to.Sub(from)+2*pad >= end.Sub(start)/4 {
+		return start, end
+	}
+	return from.Add(-pad), to.Add(pad)
+}
+
+// updateWidthAndRange sets the strip's time range, rows and width. It must be called before drawing or counting.
 func (s *timeStrip) updateWidthAndRange(m *Model) {
-	s.cols = max(m.w-m.laneLabelWidth()-3-m.roleWidth(), 8)
 	s.chooseRange(m)
+	s.rows = m.chooseStripRows(m.laneRoom(), s.from, s.to)
+	s.cols = max(m.w-m.stripMargin()-1, 8)
 }
 
 // laneLabelWidth returns the width of the label column.
-func (m *Model) laneLabelWidth() int { return max(m.nodeWidth(), len("incident")) }
+func (m *Model) laneLabelWidth() int {
+	w := max(m.nodeWidth(), len("incident"), len(plural(len(m.strip.rows.running), "node")))
+	for _, service := range m.strip.rows.services {
+		w = max(w, min(width(sanitize(service.name)), m.w/5))
+	}
+	return w
+}
+
+// stripMargin returns the number of cells to the left of the lanes.
+func (m *Model) stripMargin() int { return m.laneLabelWidth() + 2 + m.roleWidth() }
 
 // narrowRoleWidth has room for the longest name of a role, without a term or a count.
 const narrowRoleWidth = len("crash loop") + 1
@@ -79,7 +99,7 @@ const narrowRoleWidth = len("crash loop") + 1
 func (m *Model) roleWidth() int {
 	switch {
 	case m.w >= 100:
-		return 20
+		return len("2 connections down") + 1
 	case m.w >= 72:
 		return narrowRoleWidth
 	}
@@ -129,13 +149,14 @@ func (s *timeStrip) columnMiddle(col int) time.Time {
 	return s.columnStart(col).Add(s.columnStart(col+1).Sub(s.columnStart(col)) / 2)
 }
 
-// stripHeight returns the number of rows that a time strip of some size takes on the Answer page.
+// stripHeight returns the number of rows that a time strip of some size takes when the Answer page opens.
 func (m *Model) stripHeight(size stripSize) int {
-	n := len(m.visibleLanes())
+	from, to := m.incidentRange()
+	n := m.chooseStripRows(m.laneRoom(), from, to).count()
 	if size == noStrip || n == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
 		return 0
 	}
-	if size == histogramOnly {
+	if size == compactStrip {
 		n = 0
 	}
 	if m.h >= minIncidentRowHeight && m.incidents().count > 0 {
@@ -157,46 +178,90 @@ func (m *Model) drawStrip(w, y int) []string {
 	if m.stripHeight(wholeStrip) == 0 || m.view == viewAnswer && m.answer.strip == noStrip {
 		return nil
 	}
-	lanes := m.visibleLanes()
-	if m.hidesLanes() {
-		lanes = nil
-	}
 	s := &m.strip
-	nw, side := m.laneLabelWidth(), m.roleWidth()
 	s.updateWidthAndRange(m)
+	rows := s.rows
 	here := s.column(event.Later(s.from, event.Earlier(s.to, m.cursorTime)))
-	var states []diagnosis.State
-	if side > 0 {
-		states = m.nodeStatesAtCursor()
+	if m.hidesLanes() {
+		rows = stripRows{services: rows.services[:min(len(rows.services), 1)]}
 	}
-	var out []string
-	for _, l := range lanes {
-		role := ""
-		if side > 0 && len(l.Spans) == 1 && l.Spans[0].State == "unseen" {
-			role = "no log"
-		}
-		for i := range states {
-			if states[i].Node == l.Node && states[i].Role != "unknown" {
-				role = laneRole(&states[i], l.Links, side)
-			}
-		}
-		if role == "stopped" && isRestarting(l.Lane, m.cursorTime) {
-			role = "restart"
-		}
-		label := m.renderInNodeColor(l.Node, fitWidth(sanitize(l.Node), nw))
-		out = append(out, " "+label+" "+s.drawLane(m, l.Lane, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
-	}
+	out := s.drawLanes(m, rows, here)
 	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= minIncidentRowHeight || m.view == viewTime) {
-		out = append(out, " "+m.styles.dim.Render(fitWidth("incident", nw))+" "+s.drawIncidents(m, found, here))
+		out = append(out, m.stripRow(m.styles.dim.Render("incident"), "", s.drawIncidents(m, found, here)))
 	}
-	out = append(out, s.drawHistogram(m, nw, here), s.drawAxis(m, nw, w))
+	if !m.hidesLanes() || len(rows.services) == 0 {
+		out = append(out, m.stripRow(m.styles.dim.Render("errors"), "", s.drawHistogram(m, here)))
+	}
+	out = append(out, s.drawAxis(m, w))
+	margin := m.stripMargin()
 	for i := range out {
 		for c := range s.cols {
-			m.clickTargets = append(m.clickTargets, clickTarget{y + i, nw + 2 + c, nw + 3 + c,
+			m.clickTargets = append(m.clickTargets, clickTarget{y + i, margin + c, margin + c + 1,
 				func(m *Model) tea.Cmd { return m.goToTime(s.columnMiddle(c)) }})
 		}
 	}
 	return out
+}
+
+// stripRow joins a name, its state at the cursor and its lane.
+func (m *Model) stripRow(name, state, lane string) string {
+	state = fitWidth(truncate(state, m.roleWidth()-1), m.roleWidth())
+	return " " + fitWidth(name, m.laneLabelWidth()) + " " + state + lane
+}
+
+// drawLanes renders rows. here is the column of the cursor time.
+func (s *timeStrip) drawLanes(m *Model, rows stripRows, here int) (out []string) {
+	for _, service := range rows.services {
+		stateIn := func(c int) string { return service.stateBetween(s.columnStart(c), s.columnStart(c+1)) }
+		state := cmp.Or(service.stateBetween(m.cursorTime, m.cursorTime), stateIn(here), "dials")
+		label := m.styles.stateStyle(state)(state)
+		out = append(out, m.stripRow(sanitize(service.name), label, s.drawStates(m, here, stateIn)))
+	}
+	for _, l := range rows.nodes {
+		name, role := m.renderInNodeColor(l.Node, sanitize(l.Node)), m.styles.dim.Render(m.roleAtCursor(l.Lane))
+		out = append(out, m.stripRow(name, role, s.drawLane(m, l.Lane, here)))
+	}
+	if len(rows.running) > 0 {
+		names := truncate(sanitize(strings.Join(rows.running, ", ")), s.cols)
+		row := m.stripRow(plural(len(rows.running), "node"), m.countRunningAtCursor(rows.running), names)
+		out = append(out, m.styles.dim.Render(row))
+	}
+	return out
+}
+
+// roleAtCursor returns the state of a lane's node at the cursor time, or "" if it is unknown.
+func (m *Model) roleAtCursor(l *diagnosis.Lane) string {
+	for _, state := range m.nodeStatesAtCursor() {
+		if state.Node != l.Node || state.Role == "unknown" {
+			continue
+		}
+		role := laneRole(&state, l.Links, m.roleWidth())
+		if role == "stopped" && isRestarting(l, m.cursorTime) {
+			return "restart"
+		}
+		return role
+	}
+	if len(l.Spans) == 1 && l.Spans[0].State == "unseen" {
+		return "no log"
+	}
+	return ""
+}
+
+// countRunningAtCursor says how many of some nodes are known to run at the cursor time.
+func (m *Model) countRunningAtCursor(nodes []string) string {
+	running := 0
+	for _, l := range m.answer.lanes {
+		if slices.Contains(nodes, l.Node) && laneStateBetween(l.Lane, m.cursorTime, m.cursorTime) == "up" {
+			running++
+		}
+	}
+	switch running {
+	case 0:
+		return ""
+	case len(nodes):
+		return "running"
+	}
+	return fmt.Sprint(running, " seen up") // the logs of the others do not cover that time
 }
 
 // isRestarting reports whether a node that is down at a time is back so soon that its lane may not show it.
@@ -253,16 +318,23 @@ func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
 			exits[s.column(e.Time.Time)] = true
 		}
 	}
+	return s.drawStates(m, here, func(c int) string {
+		if exits[c] {
+			return "down"
+		}
+		return laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
+	})
+}
+
+// drawStates renders a lane from the state in each column, with the cursor in column here.
+func (s *timeStrip) drawStates(m *Model, here int, stateIn func(column int) string) string {
 	p := stateWriter{m: m}
 	for c := range s.cols {
 		if c == here {
 			p.writeStyled(m.styles.plain.Render(m.symbols.verticalBar))
 			continue
 		}
-		state := laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
-		if exits[c] {
-			state = "down"
-		}
+		state := stateIn(c)
 		p.writeState(state, m.symbols.stateSymbol(state))
 	}
 	return p.String()
@@ -294,11 +366,9 @@ func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here i
 	return p.String()
 }
 
-// drawHistogram renders the number of warnings and errors in each column as a bar. nw is the width of the label, and
-// here is the column of the cursor time.
-func (s *timeStrip) drawHistogram(m *Model, nw, here int) string {
+// drawHistogram renders the number of warnings and errors in each column as a bar. here is the cursor's column.
+func (s *timeStrip) drawHistogram(m *Model, here int) string {
 	var b strings.Builder
-	b.WriteString(" " + m.styles.dim.Render(fitWidth("errors", nw)) + " ")
 	maxCount := 0
 	if len(s.counts) == s.cols {
 		maxCount = max(slices.Max(s.counts), len(m.symbols.bars)) // a single error must not draw a full bar
@@ -317,8 +387,8 @@ func (s *timeStrip) drawHistogram(m *Model, nw, here int) string {
 	return b.String()
 }
 
-// drawAxis renders the time labels below the lanes, between the number of hidden lanes and the cursor time.
-func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
+// drawAxis renders the time labels below the lanes, between the cursor time and the number of hidden nodes.
+func (s *timeStrip) drawAxis(m *Model, w int) string {
 	const labelColumns = 12 // at least, from one label to the next
 	layout, step := "15:04:05", report.RoundInterval(s.columnStart(labelColumns).Sub(s.from))
 	if step >= time.Minute {
@@ -330,27 +400,21 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 	if !summary.HasDate(diagnosis.Time{Time: s.from}) {
 		layout = "15:04:05"
 	}
-	at := ""
+	line, margin := "", m.stripMargin()
 	if !m.cursorTime.IsZero() {
-		at = "at " + m.cursorTimeText()
-		if m.roleWidth() > 0 && !m.hidesLanes() { // the labels above are not those of the ends of the lanes
-			at = "state " + at
-		}
+		line = " at " + m.cursorTimeText()
 	}
-	cells := []byte(strings.Repeat(" ", w+24))
-	if n := len(m.answer.lanes) - len(m.visibleLanes()); n > 0 && !m.hidesLanes() {
-		copy(cells[1:nw+1], fmt.Sprintf("+%d more", n))
+	more, rows := "", s.rows
+	if n := len(m.answer.lanes) - len(rows.nodes) - len(rows.running); n > 0 && !m.hidesLanes() {
+		more = "  +" + plural(n, "node")
 	}
-	room := w - 2 - len(at)
+	room := w - 1 - len(more)
 	for t := s.from.Add(-1).Truncate(step).Add(step); s.column(t) >= 0; t = t.Add(step) {
-		if x, text := nw+2+s.column(t), t.UTC().Format(layout); x+len(text) < room {
-			copy(cells[x:], text)
+		if x, text := margin+s.column(t), t.UTC().Format(layout); x > len(line) && x+len(text) <= room {
+			line = fitWidth(line, x) + text
 		}
 	}
-	if room > 0 {
-		copy(cells[w-1-len(at):], at)
-	}
-	return m.styles.dim.Render(strings.TrimRight(string(cells[:w]), " "))
+	return m.styles.dim.Render(strings.TrimRight(fitWidth(line, room)+more, " "))
 }
 
 // requestHistogram returns a command that counts the warnings and errors in the visible range, or nil if the counts are
