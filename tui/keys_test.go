@@ -400,3 +400,15 @@ func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 		}
 	}
 }
+
+func TestList_JAndKMoveUntilTextIsTyped(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	if s.press("R", "jjk"); s.m.prompt.cur != 1 {
+		t.Errorf("the cursor is not in the second row:\n%s", s.text())
+	}
+	for typed, want := range map[string]int{"evidence ": 3, "/evidence ": 3, "/jwt": 0} {
+		if s.press("esc", "R", typed); len(s.m.prompt.items) != want {
+			t.Errorf("%q does not leave %d rows:\n%s", typed, want, s.text())
+		}
+	}
+}

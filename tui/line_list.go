@@ -52,9 +52,10 @@ func sortItemsByTime(items []promptItem) {
 	slices.SortStableFunc(items, func(a, b promptItem) int { return a.at.Compare(b.at) })
 }
 
-// narrowList keeps the items that contain the typed text, in their order.
+// narrowList keeps the items that contain the typed text, in their order. A leading slash only lets the text start
+// with a key that would otherwise move or close the list.
 func (p *prompt) narrowList() {
-	text := strings.ToLower(strings.TrimSpace(p.input.Value()))
+	text := strings.ToLower(strings.TrimSpace(strings.TrimPrefix(p.input.Value(), "/")))
 	p.items = slices.DeleteFunc(slices.Clone(p.allItems), func(item promptItem) bool {
 		return !strings.Contains(strings.ToLower(item.name), text)
 	})

@@ -33,7 +33,7 @@ const (
 var promptLabels = map[promptKind]string{
 	promptSearch: "search /", promptFilter: "filter ", promptPalette: ":", promptHelp: "search help: ",
 	promptIgnore: "reason: ", promptCompare: "compare with: ", promptOpen: "add logs: ",
-	promptTime: "go to: ", promptFocus: "focus on: ", promptList: "arrows move; type to narrow: ",
+	promptTime: "go to: ", promptFocus: "focus on: ", promptList: "j/k move, / narrows: ",
 }
 
 // prompt is the input line at the bottom of the screen, with its suggestions.
@@ -125,6 +125,9 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	key, was := k.String(), p.input.Value()
 	if was == "" && (key == "backspace" || p.fillsPage() && key == "q" || p.kind == promptHelp && key == "?") {
 		key = "esc"
+	}
+	if arrow := map[string]string{"j": "down", "k": "up"}[key]; arrow != "" && was == "" && p.kind == promptList {
+		key = arrow
 	}
 	switch {
 	case key == "esc":

@@ -59,8 +59,11 @@ var chainSeparator = regexp.MustCompile(`: |\b(?:` + strings.Join(errorFields, "
 
 // fitErrorChain returns one unbroken part of a chain of errors, in w cells. It never leaves out words in the middle,
 // which could reverse the meaning. If the errors that fit are too short to stand alone, the one before them loses its
-// end instead.
+// end instead. If there is room, it starts at the address that those errors are about.
 func fitErrorChain(text string, w int) string {
+	if width(text) <= w {
+		return text
+	}
 	shown := text
 	for _, at := range chainSeparator.FindAllStringIndex(text, maxChainErrors) {
 		rest := "… " + strings.TrimLeft(text[at[1]:], " ")
@@ -69,8 +72,17 @@ func fitErrorChain(text string, w int) string {
 		}
 		shown = rest
 	}
+	for _, at := range addressWord.FindAllStringIndex(text, maxChainErrors) {
+		fromAddress := "… " + text[at[0]:]
+		if len(fromAddress) > len(shown) && width(fromAddress) <= w {
+			return fromAddress
+		}
+	}
 	return truncate(shown, w)
 }
+
+// addressWord matches a host and port, with any scheme, as in "read tcp 10.0.0.7:41022->10.0.1.4:3022: read: EOF".
+var addressWord = regexp.MustCompile(`(?:[a-z]+:/*)?(?:[\w.-]*[a-zA-Z.][\w-]*|\[[\da-f:]+\]):\d+\b`)
 
 // maxChainErrors bounds the work on a very long line.
 const maxChainErrors = 32

@@ -210,6 +210,8 @@ func TestFitErrorChain_NeverCutsTheMiddle(t *testing.T) {
 	}{
 		{chain, 90, "… unable to dial service 'wiki' (dial failed: service wiki has no online terminators)"},
 		{chain, 50, "… service wiki has no online terminators)"},
+		{"rx error: read tcp 10.0.0.7:41022->10.0.1.4:3022: read: connection timed out", 50, "… 10.0.1.4:3022: read: connection timed out"},
+		{"hosted service: connect to tcp:db.example:5432 failed: connection timed out", 52, "… tcp:db.example:5432 failed: connection timed out"},
 		{chain, 30, "… service wiki has no online …"},
 		{"heartbeat not received in time, closing the control channel", 30, "heartbeat not received in tim…"},
 		{"could not read the hello message of the peer: EOF", 30, "could not read the hello mess…"},
