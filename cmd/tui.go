@@ -157,6 +157,10 @@ func (e *env) loaderOptions(c *cobra.Command, in *inputFlags, follow bool, paths
 		Open: func() (*analysis.Analyzer, []*parser.Source, []diagnosis.Source, error) {
 			return e.openSources(c, in, paths)
 		},
+		FillCommands: func(o *analysis.Outcome) {
+			o.FillCollectedValues()
+			o.Result = newGivenInput(c, in, paths).fillSteps(o.Result)
+		},
 	}
 }
 

@@ -245,7 +245,7 @@ func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, _ := json.Marshal(o.Result)
+	want, _ := json.Marshal(e.input.fillSteps(o.Result))
 	got, _ := json.Marshal(u.Result)
 	if !bytes.Equal(got, want) {
 		t.Errorf("files: the TUI's result differs from that of diagnose")
@@ -328,6 +328,9 @@ func TestTUI_CopiesStepCommands(t *testing.T) {
 	}
 
 	steps := last.Result.Diagnoses[0].Remediation
+	if slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return strings.Contains(s.Command, "<logs>") }) {
+		t.Error("a command does not name the logs")
+	}
 	risky := slices.IndexFunc(steps, func(s diagnosis.Step) bool { return s.Command != "" && s.Danger != "" })
 	if risky < 0 {
 		t.Fatal("the remedy has no command with a warning")

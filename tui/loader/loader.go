@@ -33,6 +33,8 @@ type Options struct {
 
 	// Open loads the rules and resolves Paths. It runs in the background, so that the TUI appears immediately.
 	Open func() (run *analysis.Analyzer, sources []*parser.Source, unreadable []diagnosis.Source, err error)
+	// FillCommands adds private paths and names to the steps on the screen, but not to a Snapshot. It may be nil.
+	FillCommands func(*analysis.Outcome)
 
 	Follow     bool   // keep reading files as they grow, rotate and appear
 	IgnoreFile string // where Accept records patterns
@@ -356,6 +358,9 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 	o, err := l.diagnose(ctx, sources)
 	if err != nil {
 		return err
+	}
+	if l.opt.FillCommands != nil {
+		l.opt.FillCommands(o)
 	}
 	st, result := o.History, o.Result
 	nodeOf, moments := cachedNodeNames(st.Set), o.Timeline()
