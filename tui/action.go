@@ -80,9 +80,7 @@ func openActions() []action {
 			enabled:      onKind(func(u *answerItem) bool { return u.open || u.parent != "" }),
 			disabledHint: hintTree, run: func(m *Model) tea.Cmd { return m.answer.fold(m) }},
 		{name: "open-line", key: newBinding("Enter", "show in log", "enter"), footerRank: 1,
-			enabled: onKind(func(u *answerItem) bool {
-				return u.source != "" || !u.folds && u.finding == nil && u.step.Command == "" && !u.time.IsZero()
-			}),
+			enabled:      onKind((*answerItem).leadsToLog),
 			disabledHint: hintNeedsRow, run: into},
 		{
 			name:         "copy-step",
@@ -92,9 +90,7 @@ func openActions() []action {
 			run:          into,
 		},
 		{name: "copy-text", key: newBinding("Enter", "copy text", "enter"), footerRank: 1,
-			enabled: onKind(func(u *answerItem) bool {
-				return u.source == "" && !u.folds && u.finding == nil && u.step.Command == "" && u.time.IsZero()
-			}),
+			enabled:      onKind(func(u *answerItem) bool { return u.isText() && !u.leadsToLog() }),
 			disabledHint: hintNeedsRow, run: into},
 		{
 			name:         "open-incident",

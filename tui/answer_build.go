@@ -252,7 +252,9 @@ func (b *answerBuilder) addNoFindings(a *summary.Answer) {
 	}
 	b.addWarnings(slices.Concat(a.Alerts, a.Limitations))
 	for i, row := range b.m.cite().SourceTable().Rows {
-		if s := &b.m.result.Sources[i]; s.Error != "" || s.Lines > 0 && s.UsableEvents() == 0 || s.Lines == 0 {
+		s := &b.m.result.Sources[i]
+		gaveNothing := s.Lines == 0 || s.UsableEvents() == 0
+		if s.Error != "" || gaveNothing {
 			b.addText(b.m.styles.warning.Render, strings.Join(append(row.Warnings, row.Detail), " "))
 		}
 	}

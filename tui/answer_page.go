@@ -97,14 +97,17 @@ func (p *answerPage) sync(m *Model) {
 	if p.cur < len(p.items) {
 		was = p.items[p.cur].key
 	}
-	first, had := p.items == nil, p.finding != nil
+	isFirstBuild, hadFinding := p.items == nil, p.finding != nil
 	justLoaded := p.builtFor.incomplete && !incomplete && p.atInitialCursor
 	strip := p.strip
 	p.build(m, max(answerWidth(m.w), minWidth))
 	key.chosen = p.chosen
 	p.builtFor = key
 	p.cur = slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == was })
-	if p.cur < 0 || first || p.atInitialCursor && p.strip != strip || !had && (p.finding != nil || justLoaded) {
+	lostCursor := p.cur < 0 || isFirstBuild
+	layoutChanged := p.atInitialCursor && p.strip != strip
+	answerArrived := !hadFinding && (p.finding != nil || justLoaded)
+	if lostCursor || layoutChanged || answerArrived {
 		p.selectBestEvidence(m)
 		p.atInitialCursor = true
 	}
@@ -327,6 +330,17 @@ func (p *answerPage) openSelected(m *Model) tea.Cmd {
 		return m.showPage(viewLog)
 	}
 	return m.copy("the text", u.text())
+}
+
+// isText reports whether the item has nothing to unfold, no incident to select and no command.
+func (i *answerItem) isText() bool { return !i.folds && i.finding == nil && i.step.Command == "" }
+
+// leadsToLog reports whether Enter opens the Log page, at the item's line or at its time.
+func (i *answerItem) leadsToLog() bool {
+	if i.source != "" {
+		return true
+	}
+	return i.isText() && !i.time.IsZero()
 }
 
 // text returns the item's text on one line, without styles.

@@ -236,15 +236,24 @@ func (v *compareView) align() {
 	if v.firstDiff < 0 {
 		v.firstDiff = slices.IndexFunc(v.pairs, func(q eventPair) bool { return q.a == nil })
 	}
-	for i := range v.pairs { // offsets count from the last shared event before the first difference
-		if q := v.pairs[i]; q.a != nil && q.b != nil && (v.a.origin.IsZero() || i < v.firstDiff) {
-			v.a.origin, v.b.origin = q.a.Time.Time, q.b.Time.Time
+	v.chooseOrigins()
+}
+
+// chooseOrigins sets the times that offsets count from: those of the last shared event before the first difference, or
+// else of the first shared event, or else of each side's first event.
+func (v *compareView) chooseOrigins() {
+	for i, pair := range v.pairs {
+		if pair.a == nil || pair.b == nil {
+			continue
+		}
+		if v.a.origin.IsZero() || i < v.firstDiff {
+			v.a.origin, v.b.origin = pair.a.Time.Time, pair.b.Time.Time
 		}
 	}
-	if v.a.origin.IsZero() && len(a) > 0 {
+	if v.a.origin.IsZero() && len(v.a.events) > 0 {
 		v.a.origin = v.a.events[0].Time.Time
 	}
-	if v.b.origin.IsZero() && len(b) > 0 {
+	if v.b.origin.IsZero() && len(v.b.events) > 0 {
 		v.b.origin = v.b.events[0].Time.Time
 	}
 }

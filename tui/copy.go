@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -222,11 +223,12 @@ func (m *Model) copyReopenCommand() tea.Cmd {
 	return m.copy("a command that reopens this view", strings.Join(args, " "))
 }
 
+// plainShellWord matches a word that a shell takes literally, except for a leading tilde.
+var plainShellWord = regexp.MustCompile(`^[-\w./:=,@%+~]+$`)
+
 // shellQuote quotes s for a POSIX shell, if necessary.
 func shellQuote(s string) string {
-	if s != "" && !strings.ContainsFunc(s, func(r rune) bool {
-		return !strings.ContainsRune("-_./:=,@%+~", r) && (r < '0' || r > '9') && (r|0x20 < 'a' || r|0x20 > 'z')
-	}) && s[0] != '~' {
+	if plainShellWord.MatchString(s) && !strings.HasPrefix(s, "~") {
 		return s
 	}
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"

@@ -171,8 +171,12 @@ func (m *Model) addFindings(k *Meaning, e *event.Event, at time.Time) {
 	var titles []string
 	node := m.nodeName(e.Source, e.Stream)
 	standsForLine := func(v diagnosis.Evidence) bool {
-		return v.Line == e.Line && v.Source == e.Source ||
-			v.Signature == k.ID && v.Node == node && e.Time.After(v.Time.Time) && !e.Time.After(v.Last.Time)
+		if v.Line == e.Line && v.Source == e.Source {
+			return true
+		}
+		// A quote also stands for its repeats.
+		isSameMessage := v.Signature == k.ID && v.Node == node
+		return isSameMessage && e.Time.After(v.Time.Time) && !e.Time.After(v.Last.Time)
 	}
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
@@ -180,10 +184,12 @@ func (m *Model) addFindings(k *Meaning, e *event.Event, at time.Time) {
 		if o != nil {
 			title = cmp.Or(o.Title, title)
 		}
-		own := d.ID == k.ID && d.Alarming()
-		if own && o != nil && slices.Contains(d.Nodes, node) || slices.ContainsFunc(d.Evidence, standsForLine) {
+		isOwnRule := d.ID == k.ID && d.Alarming()
+		isInOccurrence := isOwnRule && o != nil && slices.Contains(d.Nodes, node)
+		if isInOccurrence || slices.ContainsFunc(d.Evidence, standsForLine) {
 			titles = append(titles, title)
-			k.isProblem, k.isEvidence = k.isProblem || own, k.isEvidence || d.Alarming()
+			k.isProblem = k.isProblem || isOwnRule
+			k.isEvidence = k.isEvidence || d.Alarming()
 		}
 	}
 	k.findings = strings.Join(titles, "; ")

@@ -93,8 +93,11 @@ func (m *Model) restartWithLogs(path string) tea.Cmd {
 
 // applyInitialView applies the --at and --filter options, as soon as the requested line has been loaded.
 func (m *Model) applyInitialView() tea.Cmd {
-	if m.opt.At == "" && m.opt.Filter == "" || m.opt.Log.Len() == 0 || m.resultVersion == 0 {
+	if m.opt.At == "" && m.opt.Filter == "" {
 		return nil
+	}
+	if m.opt.Log.Len() == 0 || m.resultVersion == 0 {
+		return nil // a later update tries again
 	}
 	var cmd tea.Cmd
 	if m.opt.At != "" {
@@ -127,9 +130,10 @@ func (m *Model) parseLocation(s string) (source string, line int, ok bool) {
 	if i < 0 {
 		return "", 0, false
 	}
-	line = atoiOrZero(s[i+1:])
+	file, line := s[:i], atoiOrZero(s[i+1:])
 	for _, src := range m.result.Sources {
-		if src.Name == s[:i] || strings.HasSuffix(src.Name, "/"+s[:i]) || s[:i] == "stdin" && src.Name == "-" {
+		isStdin := file == "stdin" && src.Name == "-"
+		if isStdin || strings.HasSuffix("/"+src.Name, "/"+file) {
 			return src.Name, line, true
 		}
 	}

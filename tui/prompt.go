@@ -123,11 +123,8 @@ var promptMoveKeys = map[string]int{
 // handleKey handles a key while the prompt is open.
 func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	key, was := k.String(), p.input.Value()
-	if was == "" && (key == "backspace" || p.fillsPage() && key == "q" || p.kind == promptHelp && key == "?") {
-		key = "esc"
-	}
-	if arrow := map[string]string{"j": "down", "k": "up"}[key]; arrow != "" && was == "" && p.kind == promptList {
-		key = arrow
+	if was == "" {
+		key = p.shortcutFor(key)
 	}
 	switch {
 	case key == "esc":
@@ -151,6 +148,19 @@ func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 		return nil
 	}
 	return p.refreshSuggestions(m)
+}
+
+// shortcutFor returns the key that key stands for while nothing has been typed.
+func (p *prompt) shortcutFor(key string) string {
+	switch {
+	case key == "backspace", key == "q" && p.fillsPage(), key == "?" && p.kind == promptHelp:
+		return "esc"
+	case key == "j" && p.kind == promptList:
+		return "down"
+	case key == "k" && p.kind == promptList:
+		return "up"
+	}
+	return key
 }
 
 // fillsPage reports whether the prompt is a page to read, rather than a question.
