@@ -31,8 +31,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 		for _, p := range paths {
 			sources, _ := parser.Expand([]string{p}, nil, l.analysis.Limits)
 			for _, s := range sources {
-				if !fileio.IsPipe(s.Name) && !isArchiveOrCompressed(s.Name) &&
-					(l.findInput(s.Name) != nil || !isTUIOutput(s.Name)) {
+				if l.shouldFollow(s.Name) {
 					out = append(out, s.Name)
 				}
 			}
@@ -70,6 +69,15 @@ func (l *Loader) followFiles(ctx context.Context) {
 			f.Wait(ctx, 0)
 		}
 	}
+}
+
+// shouldFollow reports whether to read the named file as it grows.
+func (l *Loader) shouldFollow(name string) bool {
+	if fileio.IsPipe(name) || isArchiveOrCompressed(name) {
+		return false
+	}
+	isInput := l.findInput(name) != nil
+	return isInput || !isTUIOutput(name)
 }
 
 // filePaths returns the paths that are not pipes.

@@ -206,20 +206,14 @@ func (l *Loader) run(ctx context.Context) error {
 	l.analysis, l.unreadable = a, bad
 	live := false
 	for _, s := range sources {
-		i := &input{src: s}
-		if spool, ok := s.Spool().(*os.File); ok { // already fetched in full from a log store
-			i.spooler = &spooler{name: s.Name, spool: spool, n: s.Size(), lineEnd: s.Size(), finished: true}
-		} else if s.Name == "-" || s.Size() == 0 && fileio.IsPipe(s.Name) || l.opt.Follow &&
-			!isArchiveOrCompressed(s.Name) {
-			if i.spooler, err = newSpooler(s.Name, l.opt.Stdin); err != nil {
-				return err
-			}
-			i.spooler.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
-			live = true
-		} else {
-			i.container = isArchiveOrCompressed(s.Name) || !s.IsPlainText()
+		in, err := l.newInput(s)
+		if err != nil {
+			return err
 		}
-		l.inputs = append(l.inputs, i)
+		if in.spooler != nil && !in.spooler.ended() {
+			live = true
+		}
+		l.inputs = append(l.inputs, in)
 	}
 	close(l.ready)
 	var wg sync.WaitGroup
@@ -243,6 +237,34 @@ func (l *Loader) run(ctx context.Context) error {
 	}
 	l.publish(ctx, func(u *tui.Update) { u.Live, u.Loading = false, nil })
 	return errors.Join(errs...)
+}
+
+// newInput decides how the lines of s are read back.
+func (l *Loader) newInput(s *parser.Source) (*input, error) {
+	if spool, ok := s.Spool().(*os.File); ok { // already fetched in full from a log store
+		fetched := &spooler{name: s.Name, spool: spool, n: s.Size(), lineEnd: s.Size(), finished: true}
+		return &input{src: s, spooler: fetched}, nil
+	}
+	if !l.canGrow(s) {
+		return &input{src: s, container: isArchiveOrCompressed(s.Name) || !s.IsPlainText()}, nil
+	}
+	growing, err := newSpooler(s.Name, l.opt.Stdin)
+	if err != nil {
+		return nil, err
+	}
+	growing.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
+	return &input{src: s, spooler: growing}, nil
+}
+
+// canGrow reports whether s is standard input, another pipe or a followed file.
+func (l *Loader) canGrow(s *parser.Source) bool {
+	if s.Name == "-" {
+		return true
+	}
+	if s.Size() == 0 && fileio.IsPipe(s.Name) {
+		return true
+	}
+	return l.opt.Follow && !isArchiveOrCompressed(s.Name)
 }
 
 // progress reports how much of each file has been indexed. Indexing is slower than analysis.
