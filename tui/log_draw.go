@@ -253,6 +253,17 @@ func (l *logPage) formatRow(m *Model, e *event.Event, row, w, h int) []string {
 	return []string{l.formatRecord(m, e, lead, w)}
 }
 
+// maxGutterLanes returns how many lanes leave enough of a row of w cells for the message.
+func maxGutterLanes(w int) int {
+	switch {
+	case w >= 100:
+		return 5
+	case w >= 72:
+		return 3
+	}
+	return 0
+}
+
 // formatLead returns what precedes the message of a record: its time, its mark, its level and its node.
 func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string {
 	sign := " "
@@ -273,7 +284,7 @@ func (l *logPage) formatLead(m *Model, e *event.Event, id uint32, w int) string 
 	}
 	left := when + sign
 	level, style := m.levelSymbol(e.Level.String())
-	if lanes := m.answer.lanes; len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {
+	if lanes := m.answer.lanes; len(lanes) > 1 && len(lanes) <= maxGutterLanes(w) {
 		left += m.laneGutter(lanes, node, at, level, style)
 	} else {
 		left += style(level) + " "

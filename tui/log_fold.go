@@ -83,8 +83,11 @@ func (l *logPage) toggleFold(m *Model) tea.Cmd {
 
 // requestFold returns a command that folds the rows if they have changed, or else nil.
 func (l *logPage) requestFold(m *Model) tea.Cmd {
-	if !l.fold.on || l.fold.running || l.filterJob.running && !l.filterJob.isRerun {
+	if !l.fold.on || l.fold.running {
 		return nil
+	}
+	if l.filterJob.running && !l.filterJob.isRerun {
+		return nil // the matches of a new filter are still arriving
 	}
 	log := m.opt.Log
 	input, idAt := foldInput{log.Version(), l.query, log.Len()}, log.At

@@ -43,12 +43,18 @@ func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
 	if best >= 0 && step < 0 { // searching backward finds the line before the gap
 		best++
 	}
+	comesBefore := func(a, b int) bool { return (b-a)*step > 0 } // in the direction of the jump
+	leadsAway := func(row int) bool { return row >= 0 && row != here }
 	for _, s := range m.outages() {
-		if row := log.RowAtTime(s.from); (row-here)*step > 0 && (best < 0 || best == here || (best-row)*step > 0) {
+		row := log.RowAtTime(s.from)
+		if !comesBefore(here, row) {
+			continue
+		}
+		if !leadsAway(best) || comesBefore(row, best) {
 			best = row
 		}
 	}
-	if best < 0 || best == here {
+	if !leadsAway(best) {
 		return m.notifyError("no gap " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
 	l.stopFollowing(m)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -119,16 +120,26 @@ func (p *prompt) addSuggestions(m *Model, q *query.Query) {
 	if at := m.opt.Log.CorrectedTime(m.log.currentID(m)); !at.IsZero() {
 		add(q.Text+" since:"+formatClockSeconds(at), "from the selected line onward")
 	}
+	const maxSuggestions = 4
 	for _, f := range e.Fields {
-		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && textutil.IsPrintableASCII(value) &&
-			!strings.ContainsAny(value, `"{[`) &&
-			len(p.items) < 4 {
-			if strings.Contains(value, " ") {
-				value = `"` + value + `"`
-			}
-			add(q.Text+" "+f.Key+"="+value, "same as the selected line")
+		if term, ok := termForField(f); ok && len(p.items) < maxSuggestions {
+			add(q.Text+" "+term, "same as the selected line")
 		}
 	}
+}
+
+// termForField returns the filter term that matches f, if its value is short and needs no escaping.
+func termForField(f event.Field) (term string, ok bool) {
+	const longValue = 60
+	switch {
+	case f.Key == "" || f.Value == "" || len(f.Value) >= longValue:
+		return "", false
+	case !textutil.IsPrintableASCII(f.Value) || strings.ContainsAny(f.Value, `"{[`):
+		return "", false
+	case strings.Contains(f.Value, " "):
+		return f.Key + `="` + f.Value + `"`, true
+	}
+	return f.Key + "=" + f.Value, true
 }
 
 // drawPreview shows how each term of the query is interpreted and how many lines it matches.

@@ -48,7 +48,8 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 	if i >= 0 {
 		text += "  " + e.Fields[i].Key + "=" + sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
 	}
-	if width(text) <= w || w < minWrapWidth || i < 0 && e.Level < event.LevelWarning {
+	isFailure := i >= 0 || e.Level >= event.LevelWarning
+	if !isFailure || width(text) <= w || w < minWrapWidth {
 		return truncate(m.formatMessage(e), w)
 	}
 	return fitErrorChain(text, w)

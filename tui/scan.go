@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/data/event"
 	"zlog/internal/search/query"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -171,9 +172,19 @@ func (m *Model) findRuleMatches(ctx context.Context, q *query.Query) ([]uint32, 
 	return ids, nil
 }
 
+// satisfies reports whether e passes each test that scan has.
+func satisfies(e *event.Event, scan Scan) bool {
+	if scan.Keep != nil && !scan.Keep(e) {
+		return false
+	}
+	if !strings.Contains(strings.ToLower(e.Text), string(scan.Need)) {
+		return false
+	}
+	return scan.Match == nil || scan.Match([]byte(e.Text))
+}
+
 // scanRecords passes those of the records in ids that satisfy scan to found.
 func (m *Model) scanRecords(ctx context.Context, scan Scan, ids []uint32, found func([]uint32, int64, int64)) error {
-	keep, need, match := scan.Keep, scan.Need, scan.Match
 	total := int64(len(ids))
 	for at := 0; at < len(ids); at += 256 {
 		if err := ctx.Err(); err != nil {
@@ -182,8 +193,7 @@ func (m *Model) scanRecords(ctx context.Context, scan Scan, ids []uint32, found 
 		part := ids[at:min(at+256, len(ids))]
 		var out []uint32
 		for i, e := range m.opt.Log.Events(part) {
-			if (keep == nil || keep(&e)) && strings.Contains(strings.ToLower(e.Text), string(need)) &&
-				(match == nil || match([]byte(e.Text))) {
+			if satisfies(&e, scan) {
 				out = append(out, part[i])
 			}
 		}
@@ -236,12 +246,27 @@ func (l *logPage) handleScanProgress(m *Model, msg scanProgressMsg) tea.Cmd {
 		}
 	} else if wider := l.retrySearchAsWords(m); wider != nil {
 		next = wider
-	} else if l.activeSearch != nil && l.activeSearch.pendingStep != 0 && (len(j.ids) > 0 || msg.last) {
-		step, reading := l.activeSearch.pendingStep, m.resultVersion == 0 || len(m.latest.Loading) > 0
-		if msg.last && (len(j.ids) > 0 || !reading) || l.hasHitAhead(m, step) {
-			l.activeSearch.pendingStep = 0
-			l.jumpToNextHit(m, step, !l.activeSearch.skipCurrent)
-		}
+	} else {
+		l.finishPendingJump(m, msg.last)
 	}
 	return tea.Batch(receive(msg.next), next)
+}
+
+// finishPendingJump moves to the match that the user is waiting for, as soon as the search can tell which it is.
+func (l *logPage) finishPendingJump(m *Model, scanEnded bool) {
+	search := l.activeSearch
+	if search == nil || search.pendingStep == 0 {
+		return
+	}
+	step, hasHits := search.pendingStep, len(l.searchJob.ids) > 0
+	if !hasHits && !scanEnded {
+		return
+	}
+	// Only a final result can make the search wrap around, or report that nothing matches.
+	isLoaded := m.resultVersion > 0 && len(m.latest.Loading) == 0
+	isFinal := scanEnded && (hasHits || isLoaded)
+	if isFinal || l.hasHitAhead(m, step) {
+		search.pendingStep = 0
+		l.jumpToNextHit(m, step, !search.skipCurrent)
+	}
 }

@@ -283,7 +283,8 @@ func laneRole(s *diagnosis.State, cuts []diagnosis.DownLink, w int) string {
 	down := 0
 	for _, l := range s.Links {
 		drawn := func(k diagnosis.DownLink) bool {
-			return (k.Peer == l.Peer || l.Peer == "") && !l.Lost.Before(k.From.Time) && !l.Lost.After(k.To.Time)
+			isSamePeer := k.Peer == l.Peer || l.Peer == ""
+			return isSamePeer && isBetween(l.Lost.Time, k.From.Time, k.To.Time)
 		}
 		if l.Up == "no" && s.Role == "running" && slices.ContainsFunc(cuts, drawn) {
 			down++
