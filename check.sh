@@ -15,7 +15,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
 # Tool versions are pinned. Go verifies its modules against the checksum database.
-golangci=github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+golangci=2.12.2
 govulncheck=golang.org/x/vuln/cmd/govulncheck@v1.9.0
 nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.45.2
 axe=axe-core@4.14.1
@@ -74,10 +74,12 @@ do_modules() {
 }
 
 do_lint() {
-  GOBIN=$scratch/bin go install "$golangci"
+  # Compiling the linter takes minutes, so prefer conda-forge's build.
+  micromamba create -q -y --no-deps -p "$scratch/lint" -c conda-forge "golangci-lint=$golangci" >/dev/null 2>&1 </dev/null ||
+    GOBIN=$scratch/lint/bin go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
   export GOGC=100 # the linters keep a large heap
-  "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...
-  (cd lab/raft && "$scratch/bin/golangci-lint" run --allow-parallel-runners ./...)
+  "$scratch/lint/bin/golangci-lint" run --allow-parallel-runners ./...
+  (cd lab/raft && "$scratch/lint/bin/golangci-lint" run --allow-parallel-runners ./...)
 }
 
 # Checks the format of the lab's Python, and lints it.
