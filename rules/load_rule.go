@@ -105,6 +105,10 @@ func redefinesMatching(n *yaml.Node) bool {
 }
 
 func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
+	if l.set.diagByID[id] == nil && l.d.isMisplacedSignature(n) {
+		l.d.fail(n, `this is a signature; move it from "diagnoses" to the list under "signatures"`)
+		return
+	}
 	if !l.file.Builtin && l.set.byID[id] == nil { // the keys of a signature with the same ID must stay its own
 		l.set.recordOverride(id, n)
 	}
