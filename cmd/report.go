@@ -26,13 +26,14 @@ func reportCommand(e *env) *cobra.Command {
 	in, x := &inputFlags{}, &redactionFlags{}
 	timestamp, briefSize := "", 0
 	c := &cobra.Command{
-		Use:   "report [PATH...] -o FILE...",
+		Use:   "report [PATH...] [-o FILE...]",
 		Short: "Write an HTML, Markdown, JSON, SARIF or JUnit report",
 		Long: `Diagnose the logs and write a report to each output file. The extension selects the format: .html, .md,
 .json, .sarif, .xml, .junit or .txt. To use another extension, write FORMAT=FILE. Secrets, addresses and
 names are redacted by default; see --level. The same logs always produce the same report.
 
--o brief writes a short summary in Markdown, to paste into a chat, a forum post or an AI assistant.`,
+Without -o, print the report in Markdown. -o brief prints a short summary, to paste into a chat, a forum
+post or an AI assistant.`,
 		Example: `  zlog report ctrl1.log ctrl2.log ctrl3.log -o report.html -o report.md
   journalctl -u ziti-controller | zlog report -o report.html
   zlog report logs/ -o brief
@@ -42,16 +43,13 @@ names are redacted by default; see --level. The same logs always produce the sam
 	in.registerDeployment(c)
 	x.register(c)
 	e.addRedactionVerbosityFlags(c)
-	formats := addOutputFlags(c, "", reportFormats()...)
+	formats := addOutputFlags(c, "markdown", reportFormats()...)
 	c.Flags().IntVar(&briefSize, "brief-size", report.DefaultBriefSize, "`BYTES` size limit for -o brief")
 	c.Flags().StringVar(&timestamp, "time", "", "`TIME` timestamp of the report (default: the last time in the logs)")
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		outs, err := e.parseOutputs(formats)
 		if err != nil {
 			return err
-		}
-		if len(outs) == 0 {
-			return errors.New("report: -o FILE is required, such as -o report.html")
 		}
 		if briefSize < report.MinBriefSize {
 			return fmt.Errorf("--brief-size %d: must be at least %d", briefSize, report.MinBriefSize)
