@@ -39,6 +39,34 @@ func TestFirstUse_ThreeMessagesAreQuoted(t *testing.T) {
 	}
 }
 
+func TestFirstUse_CopyOfRulesFileKeepsIncludedVariants(t *testing.T) {
+	t.Parallel()
+	data, err := fs.ReadFile(builtinPack, "rules.yaml")
+	must(t, err)
+	const include = "- include: two-bootstraps-in-raft-history"
+	for edit, want := range map[string]string{
+		include:                               "ctrl2 joined ctrl1's cluster",
+		include + "s":                         `did you mean "two-bootstraps-in-raft-history"?`,
+		include + "\n        severity: error": "include cannot be combined",
+	} {
+		file := filepath.Join(t.TempDir(), "rules.yaml")
+		must(t, os.WriteFile(file, []byte(strings.Replace(string(data), include, edit, 1)), 0o600))
+		out, errOut, _ := zlog(t, "", "--rules", file, "../testdata/logs/two-bootstrapped-join")
+		if !strings.Contains(out+errOut, want) {
+			t.Errorf("%s: want %q in\n%s%s", edit, want, out, errOut)
+		}
+	}
+}
+
+func TestFirstUse_ReportPrintsMarkdown(t *testing.T) {
+	t.Parallel()
+	const line = `{"level":"error","msg":"leadership lost"}` + "\n"
+	want, _, _ := zlog(t, line, "report", "-o", "markdown")
+	if out, errOut, code := zlog(t, line, "report"); code != 0 || out != want {
+		t.Errorf("exit %d\n%s%s", code, out, errOut)
+	}
+}
+
 func TestFirstUse_EditedRulesFile(t *testing.T) {
 	data, err := fs.ReadFile(builtinPack, "rules.yaml")
 	must(t, err)

@@ -25,6 +25,7 @@ type compiledPack struct {
 	Shared        Captures
 	Signatures    []positioned[Signature]
 	Diagnoses     []positioned[Diagnosis]
+	VariantLists  []variantList
 	Recipes       []positioned[Recipe]
 	Programs      Terms
 	RetryDefaults retryDefaults
@@ -69,7 +70,7 @@ func (s *Set) Compile(sum string) []byte {
 		c.Recipes = append(c.Recipes, positioned[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
 	c.RetryDefaults, c.LineValues, c.Installations, c.Clues = s.retryDefaults, s.lineValues, s.installations, s.clues
-	c.Network, c.Actions = s.network, s.actions
+	c.Network, c.Actions, c.VariantLists = s.network, s.actions, s.variantLists
 	for _, name := range textutil.SortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
@@ -98,7 +99,7 @@ func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) 
 	types.codecFor(reflect.TypeFor[compiledPack]()).read(&u, reflect.ValueOf(&c).Elem())
 	s := newSet()
 	s.Files, s.precompiled = c.Files, true
-	s.moves = c.Moves
+	s.moves, s.variantLists = c.Moves, c.VariantLists
 	for _, f := range c.Files {
 		s.builtin[f] = true
 	}
