@@ -161,6 +161,16 @@ top.document.getElementById("told").textContent=w+" "+document.documentElement.s
 	}
 }
 
+func TestHTML_LongPlanLeavesEvidenceOnFirstScreen(t *testing.T) {
+	testscope.SkipUnlessExhaustive(t)
+	const look = `document.querySelector(".first").style.height="3000px";
+top.document.getElementById("told").textContent=[".versions",".proof li"].filter(function(s){
+  return document.querySelector(s).getBoundingClientRect().bottom<600}).length`
+	if got := evalInFrame(t, renderHTML(t, Page{Result: loadResult(t, "two-bootstrapped-join")}), 1200, look); got != "2" {
+		t.Errorf("the first screen has %s of the versions and the evidence", got)
+	}
+}
+
 // Without JavaScript, the summary must be visible and the copy buttons hidden.
 func TestHTML_ReadableWithoutScript(t *testing.T) {
 	testscope.SkipUnlessExhaustive(t)

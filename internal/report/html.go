@@ -84,6 +84,7 @@ type htmlPage struct {
 	Class, Symbol string // of the overall status
 	CreatedAt     string
 	TimeRange     string
+	Versions      []string
 	FindingRef    string // anchor of the finding that the header describes
 
 	Lead               *pageDiagnosis // the finding that the header describes, if it is a problem
@@ -147,7 +148,7 @@ func HTML(w io.Writer, p Page) error {
 	a, cite := summary.ForResult(r), summary.NewCiter(r)
 	v := htmlPage{
 		R: r, A: a, TimeRange: summary.LogRange(r), FindingRef: anchorOf(r, a.Finding),
-		AliasNote: summary.AliasNote(r), Unredacted: summary.UnredactedWarning(r),
+		AliasNote: summary.AliasNote(r), Unredacted: summary.UnredactedWarning(r), Versions: versionGroups(r.Nodes),
 		CSS: template.CSS(pageCSS), JS: template.JS(pageJS), //nolint:gosec // embedded at build time
 	}
 	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",

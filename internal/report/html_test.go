@@ -184,7 +184,7 @@ func TestHTML_StepThatMentionsItsCommandShowsIt(t *testing.T) {
 	h := &htmlPage{R: &diagnosis.Result{}}
 	h.addTopSteps(&summary.Answer{Finding: &diagnosis.Diagnosis{}, Steps: []diagnosis.Step{
 		{Do: "Check the host."},
-		{Do: "Test the route. In the command, replace host-4 with the real value.", Command: "ping host-4"},
+		{Do: "Test the route. Stop the command with Ctrl-C.", Command: "ping host-4"},
 	}})
 	if got := h.TopSteps[1].Command; got != "ping host-4" {
 		t.Errorf("got the command %q", got)

@@ -62,8 +62,9 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 	if r.Verdict == diagnosis.NotAssessable {
 		s.Cases = append(s.Cases, junitInconclusive(summary.ForResult(r)))
 	}
+	aliasNote := summary.AliasNote(r)
 	for i := range r.Diagnoses {
-		s.Cases = append(s.Cases, junitDiagnosis(&r.Diagnoses[i]))
+		s.Cases = append(s.Cases, junitDiagnosis(&r.Diagnoses[i], aliasNote))
 	}
 	s.Cases = append(s.Cases, junitUnassessed(r.NotAssessable)...)
 	for _, h := range r.Hidden.Findings {
@@ -153,24 +154,24 @@ func junitHidden(h *diagnosis.HiddenFinding) junitCase {
 	return c
 }
 
-func junitDiagnosis(d *diagnosis.Diagnosis) junitCase {
+func junitDiagnosis(d *diagnosis.Diagnosis, aliasNote string) junitCase {
 	c := junitCase{Class: "zlog." + d.ID, Name: textutil.Escape(summary.Title(d))}
 	if len(d.Nodes) > 0 {
 		c.Name += " (" + textutil.Escape(strings.Join(d.Nodes, ", ")) + ")"
 	}
 	if d.Severity.Rank() >= diagnosis.Warning.Rank() {
-		c.Failure = newJUnitNote(firstNonEmpty(d.Summary, d.Title), string(d.Severity), junitDetails(d))
+		c.Failure = newJUnitNote(firstNonEmpty(d.Summary, d.Title), string(d.Severity), junitDetails(d, aliasNote))
 	} else {
-		c.Out = newJUnitNote(firstNonEmpty(d.Summary, d.Title), "", junitDetails(d)).Text
+		c.Out = newJUnitNote(firstNonEmpty(d.Summary, d.Title), "", junitDetails(d, aliasNote)).Text
 	}
 	return c
 }
 
 // junitDetails returns the cause, steps and evidence of d as plain text.
-func junitDetails(d *diagnosis.Diagnosis) string {
+func junitDetails(d *diagnosis.Diagnosis, aliasNote string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n\n", sanitize(d.Cause))
-	if steps := formatSteps(*d); steps != "" {
+	if steps := formatSteps(*d, aliasNote); steps != "" {
 		fmt.Fprintf(&b, "Next steps:\n%s\n\n", steps)
 	}
 	for _, e := range d.Evidence[:min(len(d.Evidence), maxPageEvidence)] {

@@ -23,7 +23,7 @@ func SARIF(w io.Writer, p Page) error {
 	r := p.Result
 	rules, results := []object{}, []object{}
 	index, hashCounts := map[string]int{}, map[string]int{}
-	s := sarifBuilder{folder: p.SourceDir, sources: map[string]*diagnosis.Source{}}
+	s := sarifBuilder{folder: p.SourceDir, sources: map[string]*diagnosis.Source{}, aliasNote: summary.AliasNote(p.Result)}
 	for i := range r.Sources {
 		s.sources[r.Sources[i].Name] = &r.Sources[i]
 	}
@@ -108,8 +108,9 @@ func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 
 // sarifBuilder holds the sources that locations refer to.
 type sarifBuilder struct {
-	folder  string
-	sources map[string]*diagnosis.Source
+	aliasNote string
+	folder    string
+	sources   map[string]*diagnosis.Source
 }
 
 func (s *sarifBuilder) result(d *diagnosis.Diagnosis) object {
@@ -129,7 +130,7 @@ func (s *sarifBuilder) result(d *diagnosis.Diagnosis) object {
 		}
 	}
 	text := firstNonEmpty(d.Summary, d.Title)
-	if steps := formatSteps(*d); steps != "" {
+	if steps := formatSteps(*d, s.aliasNote); steps != "" {
 		text = summary.EnsurePeriod(text) + "\n\nNext steps:\n" + steps
 	}
 	return object{"ruleId": d.ID, "level": sarifLevel(d.Severity), "kind": "fail", "message": sarifMessage(text),
@@ -184,9 +185,13 @@ func firstNonEmpty(all ...string) string {
 	return "-"
 }
 
-// formatSteps formats the steps of d as plain text.
-func formatSteps(d diagnosis.Diagnosis) string {
+// formatSteps formats the steps of d as plain text, below a note that may be empty.
+func formatSteps(d diagnosis.Diagnosis, note string) string {
+	if len(d.Remediation) == 0 {
+		return ""
+	}
 	var b strings.Builder
+	b.WriteString(note + "\n")
 	for _, s := range summary.StepItems(d.Remediation) {
 		if s.Warning != "" {
 			s.Warning = "Warning: " + s.Warning

@@ -24,6 +24,9 @@ func (t *textReport) writeSources(n int) {
 	t.table(table.Limit(n, len(table.Rows)))
 	t.wrapped(indentBy(2), summary.DescribeBuild(t.r), dim)
 	t.sections(summary.Redaction(t.r, maxPageSources))
+	if note := summary.AliasNote(t.r); note != "" {
+		t.wrapped(indentBy(2), note, dim)
+	}
 }
 
 // table writes the cells of a table, and then the notes on its rows.
