@@ -22,6 +22,9 @@ func TestTUI_IgnoredFindingDoesNotHideFailingDials(t *testing.T) {
 	if got == headline || !strings.Contains(got, "no terminators") {
 		t.Errorf("the headline does not name the failing dials:\n%s", s.text())
 	}
+	if !strings.Contains(s.text(), "Next steps") {
+		t.Errorf("the steps of the text answer are missing:\n%s", s.text())
+	}
 	if s.press("esc"); !strings.HasPrefix(s.text(), headline) {
 		t.Errorf("Esc does not restore the finding:\n%s", s.text())
 	}

@@ -70,7 +70,12 @@ func (m *Model) overallSummary() *summary.Answer {
 
 // summaryOf returns the summary of one finding.
 func (m *Model) summaryOf(d *diagnosis.Diagnosis) *summary.Answer {
-	return m.overallSummary().About(m.result, d)
+	overall := m.overallSummary()
+	about := overall.About(m.result, d)
+	if d == overall.Finding && len(about.Steps) == 0 { // if it is too early to tell, the steps belong to the verdict
+		about.Steps = overall.Steps
+	}
+	return about
 }
 
 // cite returns the Citer for the result. It is cached until the result changes.
