@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"archive/zip"
 	"bytes"
 	"encoding/json"
 	"os"
@@ -19,7 +20,9 @@ const (
 )
 
 // releases lists the directories in releasedDir, oldest first.
-var releases = []string{"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4", "b396166f"}
+var releases = []string{
+	"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4", "b396166f", "21902167",
+}
 
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
@@ -128,6 +131,18 @@ func TestReleased_Bundles(t *testing.T) {
 			t.Errorf("got\n%s", out)
 		}
 	})
+}
+
+func TestReleased_ComparedLists(t *testing.T) {
+	t.Parallel()
+	lists, err := zip.OpenReader(releasedDir + "21902167/lists.zip")
+	must(t, err)
+	defer lists.Close()
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, lists))
+	if out := expectExit(t, exitFound, "compare", dir+"/ctrl1", dir+"/ctrl2"); !strings.Contains(out, "wiki (s1)") {
+		t.Errorf("got\n%s", out)
+	}
 }
 
 func TestReleased_Collection(t *testing.T) {
