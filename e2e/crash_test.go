@@ -20,7 +20,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 	}{
 		"a router": {"panic: runtime error: index out of range [5] with length 5\n\ngoroutine 2210 [running]:\n" +
 			"github.com/openziti/ziti/router/xgress_edge.(*edgeClientConn).sortListeners(0xc000a1c0c0)\n\tgithub.com/openziti/ziti/router/xgress_edge/listener.go:212 +0x9a4\n",
-			[]string{"index out of range [5] with length 5", "(*edgeClientConn).sortListeners", "message and `sortListeners`"}},
+			[]string{"index out of range [5] with length 5", "(*edgeClientConn).sortListeners", "message and the function sortListeners"}},
 		"a request to a controller": {"[ 812.604]   ERROR github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func2.1: panic caught by server handler: runtime error: integer divide by zero\n" +
 			"goroutine 158 [running]:\n" + caught + "github.com/openziti/ziti/controller/model.(*PostureManager).rateDevices(...)\n\tgithub.com/openziti/ziti/controller/model/posture.go:90\n",
 			[]string{"integer divide by zero", "(*PostureManager).rateDevices", "for rateDevices"}},

@@ -162,3 +162,19 @@ func TestPlan_HasAtMostFiveStepsInEveryFixture(t *testing.T) {
 		t.Errorf("only %d plans were checked", plans)
 	}
 }
+
+func TestPlan_ReasonActsWhereItsErrorArose(t *testing.T) {
+	t.Parallel()
+	const denied = "error creating route for [c/p1]: dial tcp 192.0.2.40:5432: connect: permission denied"
+	set := builtInPack(t)
+	for text, want := range map[string]string{
+		denied: "the affected host",
+		"error creating route for [s/p1] on [r/r1] (" + denied + ")": "the host where the error arose",
+	} {
+		at := rules.LineContext{Text: text, Error: "permission denied"}
+		m := set.Describe(set.Signature("router-could-not-reach-server"), set.InnermostReason(text), at, func(string) string { return "" })
+		if got := m.Steps[0].Machine; got != want {
+			t.Errorf("%s: the first step is on %q, want %q", text, got, want)
+		}
+	}
+}

@@ -53,6 +53,9 @@ const (
 	Restarted        SharedCause = "restarted"
 	ClockWrong       SharedCause = "clock-wrong"
 	Loopback         SharedCause = "loopback"
+	Intercepted      SharedCause = "intercepted"
+	OwnRouterDown    SharedCause = "own-router-down"
+	AddressWrong     SharedCause = "address-wrong"
 	ServerDown       SharedCause = "server-down"
 	OthersSucceed    SharedCause = "others-succeed"
 	RouterOffline    SharedCause = "router-offline"
@@ -77,7 +80,8 @@ var ListedCauses = []SharedCause{
 // SharedCauses lists the shared causes.
 var SharedCauses = append([]SharedCause{
 	AnyCause, Resolved, JustBegan, ErrorUnknown, PeerErrorUnknown, Stopped, Restarted, ClockWrong, Loopback, ServerDown,
-	OthersSucceed, "dns-fails", "connect-fails", "tls-fails", "response-fails",
+	OthersSucceed, Intercepted, OwnRouterDown, AddressWrong,
+	"dns-fails", "connect-fails", "tls-fails", "response-fails",
 }, ListedCauses...)
 
 // RefersTo reports whether any of the steps of a rule is for a shared cause.

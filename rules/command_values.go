@@ -21,7 +21,7 @@ const hostPattern = `[\p{L}\p{N}_:][\p{L}\p{N}_.:%-]*` // a hostname or an IP ad
 var valueForms = []valueForm{
 	{ // {dial.host} is not among these, because it is the name of an identity
 		names: textutil.LazyRegexp(`^\.?host$|(?:-h|[a-z]H|(?:address|server|member)\.h)ost$`),
-		after: textutil.LazyRegexp(`(?:^|[\s;|&])(?:@resolve|@test-port|@inspect-certificate|getent a?hosts|dig|nc|` +
+		after: textutil.LazyRegexp(`(?:^|[\s;|&])(?:@resolve|@test-port|@inspect-[a-z-]+|getent a?hosts|dig|nc|` +
 			`ping|nslookup|resolvectl query|Resolve-DnsName|Test-NetConnection) [^;|&]*$`),
 		form: textutil.LazyRegexp(`^` + hostPattern + `$`),
 	},

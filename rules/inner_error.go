@@ -117,8 +117,12 @@ func (l *LineContext) adviseOnUnknownError(own []RemediationStep) []diagnosis.St
 	if end == len(own) && slices.ContainsFunc(own, isRepair) { // the reader decides whether its repairs apply
 		return l.fillFromLine(own, l.value)
 	}
-	kept := slices.Concat(own[:end], generic.Filter(own[end:], fitsAnyError))
-	return slices.Concat(l.fillFromLine(kept, l.value), l.set.UnknownErrorSteps(l.program))
+	kept := l.fillFromLine(slices.Concat(own[:end], generic.Filter(own[end:], fitsAnyError)), l.value)
+	start := slices.IndexFunc(kept, func(st diagnosis.Step) bool { return st.AppliesRepair })
+	if start < 0 {
+		start = len(kept)
+	}
+	return slices.Insert(kept, start, l.set.UnknownErrorSteps(l.program)...) // starting is futile before the repair
 }
 
 // firstPresumingRepair returns the index of the first repair, or len(steps) if that repair states its own condition.

@@ -141,7 +141,7 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 		m.Title, m.SeeAlso = Capitalize(r.Summary), r.SeeAlso.Get()
 		confirmed, possible := at.classifyCauses(r.Causes.Get())
 		steps, _ := at.selectSteps(at.withoutServiceSteps(at.offered(r.Steps.Get())), lineAdvice)
-		m.Causes, m.Steps = append(confirmed, possible...), at.fillFromLine(steps, value)
+		m.Causes, m.Steps = append(confirmed, possible...), at.fillForOrigin(sig, steps)
 		at.fillChecks(m.Causes, r.Steps.Get())
 		namesCause = len(confirmed) > 0 || r.Class.NamesCause()
 		at.settle(string(ErrorUnknown), logic.No)

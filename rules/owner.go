@@ -2,11 +2,9 @@ package rules
 
 import (
 	"slices"
-	"strings"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/base/logic"
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -138,17 +136,9 @@ func HandOver(former, steps []diagnosis.Step) []diagnosis.Step {
 	}
 	restores := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToRestore }
 	confirms := func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToConfirm }
-	return slices.Concat(lacking(restores), steps, lacking(onlyStarts), lacking(confirms))
+	applies := func(st diagnosis.Step) bool { return st.AppliesRepair }
+	return slices.Concat(lacking(restores), steps, lacking(applies), lacking(confirms))
 }
-
-// onlyStarts reports whether a step unconditionally starts or restarts a process, and does nothing else.
-func onlyStarts(st diagnosis.Step) bool {
-	verb, _, _ := strings.Cut(st.Do, " ")
-	isStart := verb == "Start" || verb == "Restart"
-	return isStart && st.Purpose == diagnosis.ToRepair && startAction().MatchString(st.Script)
-}
-
-var startAction = textutil.LazyRegexp(`@(?:re)?start `)
 
 // placeInnerSteps puts the steps for the inner error where the rule asks for them. The rule confirms the whole repair.
 func (l *LineContext) placeInnerSteps(steps []diagnosis.Step) (out []diagnosis.Step) {

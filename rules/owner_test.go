@@ -3,8 +3,6 @@ package rules
 import (
 	"strings"
 	"testing"
-
-	"zlog/internal/data/diagnosis"
 )
 
 const ownerPack = `
@@ -13,6 +11,7 @@ reasons:
   - {id: no-host, summary: no such host, class: dns, meaning: Unknown., texts: [no such host], steps: [{repair: Fix DNS.}]}
   - {id: refused, summary: refused, class: refused, meaning: Down., texts: [connection refused], steps: [{repair: Listen.}]}
   - {id: full, summary: full, class: resource, owner: self, meaning: Full., texts: [no space left], steps: [{repair: Free.}]}
+actions: [{name: start, args: [unit], command: 'start {unit}'}]
 recipes:
   - {id: recipe-renew, title: Renew, steps: [{do: Issue.}, {do: Install.}]}
 signatures:
@@ -88,13 +87,14 @@ func TestDescribe_LogsDecideBetweenAlternatives(t *testing.T) {
 	}
 }
 
-func TestHandOver_KeepsTheStartThatAppliesARepair(t *testing.T) {
-	start := diagnosis.Step{Do: "Start it.", Script: "@start ziti-router", Purpose: diagnosis.ToRepair}
-	fix := diagnosis.Step{Do: "Edit, and restart.", Script: "@restart ziti-router", Purpose: diagnosis.ToRepair}
-	if got := HandOver([]diagnosis.Step{fix, start}, []diagnosis.Step{{Do: "Free."}}); len(got) != 2 || got[1].Do != start.Do {
-		t.Errorf("got %v, want the new step and the start", got)
-	}
-	if got := HandOver([]diagnosis.Step{start}, []diagnosis.Step{start}); len(got) != 1 {
-		t.Errorf("got %v, want one start", got)
+func TestHandOver_KeepsTheStartThatAppliesAnyRepair(t *testing.T) {
+	for step, want := range map[string]string{
+		"{repair: Bring it up., command: '@start a', for: any}":      "Fix DNS. Bring it up.",
+		"{repair: Start the peer., command: '@start a'}":             "Fix DNS.",
+		"{repair: Start over., command: 'ls && @start a', for: any}": "Fix DNS.",
+	} {
+		if got := planFor(t, "no such host", "[{repair: Open.}, "+step+"]"); got != want {
+			t.Errorf("%s: got %q, want %q", step, got, want)
+		}
 	}
 }

@@ -83,7 +83,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		OpenPlatform: len(open.Platform) > 0, AsksRunning: s.isFor(Stopped) && !acts,
 		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
-		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect,
+		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
 	}
 	open.unstatedIn(s.Case).applyTo(&st)
 	if s.LastResort != "" {
@@ -94,6 +94,15 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 
 // isConditional reports whether the rule leaves it to the reader whether the step applies.
 func (s *RemediationStep) isConditional() bool { return strings.HasPrefix(s.Do, "If ") }
+
+// appliesAnyRepair reports whether the step is for any cause, and its whole command is a start or a restart.
+func (s *RemediationStep) appliesAnyRepair() bool {
+	if !s.isFor(AnyCause) || s.Purpose == diagnosis.ToRestore {
+		return false
+	}
+	words := shellWords(withoutPlaceholders(s.Command))
+	return len(words) == 2 && (words[0] == "@start" || words[0] == "@restart")
+}
 
 // introducesRecipe reports whether the step supplies the instruction and the warning for a recipe that follows it.
 func (s *RemediationStep) introducesRecipe() bool {

@@ -57,6 +57,7 @@ signatures:
     steps:
       - check: Check the expiration date, then renew the certificate with its issuer.
         command: openssl x509 -noout -subject -enddate -in {certificate}
+        expect: a future notAfter date if the certificate is valid.
         run-on: the bootstrapper's host
       - confirm: Confirm that a browser shows the new expiration date.
 

@@ -91,6 +91,7 @@ signatures:
       - repair: If there is no response, start the controller or correct its URL in the console.
       - check: If the controller responds, test the credentials with the CLI, which prompts for the password.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
+        expect: a token if the credentials are valid.
         for: not refused
       - investigate: If the CLI is rejected too, find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
@@ -120,6 +121,7 @@ signatures:
       - repair: Enter the next code as soon as it appears.
       - check: Compare the controller's clock with the phone's.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: the controller's host
       - check: If the phone is lost, check whether the user has a recovery code, which works in place of a TOTP code.
       - repair: If the user has neither, ask an administrator to reset MFA under Identities in the console.
@@ -257,6 +259,7 @@ signatures:
         run-on: in the browser
       - check: If the error persists, check whether the identity is an administrator, and switch to one that is.
         command: ziti edge list identities -j 'name="{.name}"'
+        expect: '`isAdmin` true for an administrator.'
       - confirm: Confirm that the console keeps you logged in.
 
   - id: console-cluster-notice
@@ -328,6 +331,7 @@ signatures:
         for: token-rejected
       - check: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
+        expect: values for `externalAuthUrl` and `clientId` that match the provider.
         for: not token-rejected
       - check: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
         command: ziti ops verify ext-jwt-signer oidc {.name|the signer name} --controller-url https://{.host}:{.port} --authenticate

@@ -229,6 +229,7 @@ signatures:
         for: system-entity
       - check: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
+        expect: a row for it if it exists.
         for: not system-entity or router-identity
       - repair: If the router of that name is no longer needed, delete the router instead.
         command: ziti edge delete edge-router {.name|the router name}

@@ -83,6 +83,7 @@ signatures:
     steps:
       - check: Inspect the first certificate in the file.
         command: openssl x509 -in {.file|the certificate file}.pem -noout -subject -ext basicConstraints
+        expect: '`CA:TRUE` for a CA certificate.'
       - repair: Supply a PEM file that starts with the CA certificate.
         for: leading-certificate-not
       - repair: Supply one certificate, without its key, in PEM format. If the file is DER, convert it.

@@ -269,6 +269,7 @@ signatures:
     steps:
       - check: List both matches, as in this example for services.
         command: ziti edge list services 'id="{.name}" or name="{.name}"'
+        expect: two rows, one with that ID and one with that name.
         for: please-use-id
       - repair: Retry with `id:<id>` or `name:<name>`. In a policy, use `@<id>`.
         for: not please-use-id-instead

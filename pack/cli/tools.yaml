@@ -242,6 +242,7 @@ signatures:
     steps:
       - check: Compare the policies' roles with the identity's and service's attributes.
         command: ziti edge list service-policies 'true limit none'
+        expect: a policy whose identity roles match the identity, and whose service roles match the service.
       - repair: >-
           If no policy matches and the identity should have access, create one. Use `Bind` instead of `Dial` for
           hosting.
@@ -350,6 +351,7 @@ signatures:
     steps:
       - check: Inspect the signer. The test finds it only by its exact name, and only if it is `enabled`.
         command: ziti edge list ext-jwt-signers -j
+        expect: values for `externalAuthUrl` and `clientId` that match the provider.
         for: not-found or any
       - repair: Set the missing values from the identity provider's settings.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url {.url|the provider URL} --client-id {.clientid|the client ID}

@@ -59,8 +59,11 @@ signatures:
         repair: Verify the CA with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA certificate file} --cakey {.cakey|the CA key file}
       - case: the issuer is another network's CA
-        repair: Create an identity in this one and enroll the device.
-        command: ziti edge create identity {.identity|a name for the identity} -o identity.jwt
+        repair: Create an identity in this one.
+        command: ziti edge create identity {.identity|a name for the identity} -o new.jwt
+      - case: the issuer is another network's CA
+        recipe: recipe-use-identity-token
+        with: {host: the device}
       - case: the PKI was rotated
         repair: >-
           Append the old root and signing certificates to the `edge.enrollment.signingCert.ca` file, adding that
@@ -105,22 +108,31 @@ signatures:
         check: run `ziti edge list cas`.
     steps:
       - check: Look up the fingerprint and check whether the identity still exists.
-        command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'; ziti edge list identities 'name="{.name}"'
+        command: |-
+          ziti edge list authenticators 'certFingerprint="{fingerprint}"'
+          ziti edge list identities 'name="{.name}"'
         expect: no authenticator, and no identity either if it was deleted.
       - case: the identity exists
         repair: >-
-          Create a one-day token and re-enroll the device, which keeps its attributes and policies. On
+          Create a one-day token to re-enroll the device, which keeps its attributes and policies. On
           `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments 'identity="<identity-id>"'`
           and remove it with `ziti edge delete enrollment <id>`.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new.jwt
         warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
+        risky: true
+      - case: the identity exists
+        recipe: recipe-use-identity-token
+        with: {host: the device}
         risky: true
       - case: the identity was deliberately deleted
         repair: Remove its file from the device.
         warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
       - case: the identity was deleted by mistake
-        repair: Recreate it and enroll the device. It gets a new ID, so update any policies that referenced it directly.
-        command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
+        repair: Recreate it. It gets a new ID, so update any policies that referenced it directly.
+        command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o new.jwt
+      - case: the identity was deleted by mistake
+        recipe: recipe-use-identity-token
+        with: {host: the device}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
       Controllers 1.6.2 and later also emit a failed `authentication` event with the remote address and reason, if
@@ -255,8 +267,12 @@ signatures:
         repair: >-
           Re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first. The old
           authenticator remains, so delete it once the device has enrolled.
-        command: ziti edge create enrollment ott {identityId} -d 1440 -o identity.jwt
+        command: ziti edge create enrollment ott {identityId} -d 1440 -o new.jwt
         warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
+        risky: true
+      - case: you can access the device
+        recipe: recipe-use-identity-token
+        with: {host: the device}
         risky: true
       - case: otherwise
         repair: Allow the certificate until it is renewed.
@@ -353,6 +369,7 @@ signatures:
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time.
         impact: stop
+        for: any
       - confirm: Confirm that a device with a third-party certificate can authenticate.
     see-also: Affected devices cause `failed to verify client via all pools` errors.
 
@@ -393,6 +410,7 @@ signatures:
     steps:
       - check: If the message is frequent, check the cluster's leader and the controller's load.
         command: '@cluster list; uptime'
+        expect: one member with true in the LEADER column.
         run-on: the controller's host
 
   - id: login-device-details-not-saved

@@ -194,6 +194,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
+        for: any
     see-also: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
 
   - id: router-ended-as-no-tunneler

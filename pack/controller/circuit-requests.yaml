@@ -276,6 +276,7 @@ signatures:
     steps:
       - check: Check the service's Terminator Strategy column.
         command: ziti edge list services 'name="{.service}" or id="{.service}"'
+        expect: a built-in strategy, such as `smartrouting`, `weighted` or `random`.
       - repair: If it is not smartrouting, reset it to that default, which can change the host that clients reach.
         command: ziti edge update service {.service} --terminator-strategy smartrouting
     see-also: The circuit event's cause is `INVALID_STRATEGY` for an unknown strategy, and `STRATEGY_ERR` otherwise.

@@ -367,6 +367,7 @@ diagnoses:
       - repair: Start the controller's service, unless it is running.
         command: '@start ziti-controller'
         run-on: '{node}'
+        for: any
       - confirm: Confirm that only one controller is running.
         command: ps -C ziti -o pid,lstart,unit,args
         expect: one row with `controller run`.

@@ -157,7 +157,11 @@ signatures:
         for: duplicate-value
       - case: it is the same device or user
         repair: Create a one-day enrollment token for that identity.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+        command: ziti edge create enrollment ott {.identity} -d 1440 -o new.jwt
+        for: duplicate-value
+      - case: it is the same device or user
+        recipe: recipe-use-identity-token
+        with: {host: the device}
         for: duplicate-value
       - case: it is unrelated
         repair: Rename it and retry. A duplicate external ID needs a new certificate instead.
@@ -397,6 +401,7 @@ signatures:
     steps:
       - check: Check the signing certificate's validity and whether all enrollments fail.
         command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
+        expect: a future notAfter date if the certificate is valid.
         run-on: the controller's host
       - repair: >-
           If they all fail, restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the

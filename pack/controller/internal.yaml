@@ -380,6 +380,7 @@ signatures:
     steps:
       - check: If the message recurs, check that the router stays connected.
         command: ziti fabric list routers 'true limit none'
+        expect: true in the ONLINE column.
     samples:
       match:
         - '{"error":"channel closed","level":"error","msg":"unexpected error sending dial","time":"2026-11-22T19:35:05.123Z"}'
@@ -402,6 +403,7 @@ signatures:
     steps:
       - check: If the message recurs, check that the router stays connected.
         command: ziti fabric list routers 'true limit none'
+        expect: true in the ONLINE column.
     samples:
       match:
         - '{"level":"error","msg":"missing router for circuit cleanup","routerId":"er1","time":"2026-11-22T19:35:05.123Z"}'
@@ -418,6 +420,7 @@ signatures:
     steps:
       - check: Compare the controllers' versions. If they match, report the message to OpenZiti.
         command: ziti version
+        expect: the same version on every controller.
         run-on: each controller's host
     samples:
       match:

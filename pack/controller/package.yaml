@@ -119,6 +119,7 @@ signatures:
       - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
+        for: any
 
   - id: package-service-user-missing
     title: 'Service failed to start: user does not exist (217/USER)'
@@ -156,6 +157,7 @@ signatures:
       - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the affected host
+        for: any
       - confirm: Confirm that the service is running.
         command: '@status {package-unit|ziti-controller or ziti-router}'
         expect: active (running).
@@ -189,6 +191,7 @@ signatures:
       - repair: Start the service.
         command: '@start {package-unit|ziti-controller or ziti-router}'
         run-on: the affected host
+        for: any
       - confirm: Confirm that the service is running.
         command: '@status {package-unit|ziti-controller or ziti-router}'
         expect: it is running.

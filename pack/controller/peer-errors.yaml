@@ -208,6 +208,7 @@ signatures:
         run-on: any member
       - repair: If the old address remains, get the procedure that moves the member.
         command: zlog rules show recipe-move-member
+      - confirm: List the members again, and confirm that this controller is connected at its new address.
     samples:
       match:
         - '{"configuredAddr":"tls:10.20.0.23:6262","error":"timeout waiting for message reply: context deadline exceeded","level":"warning","msg":"request to update advertise address in cluster configuration timed out, will retry. The leader may be running a version that does not support address updates","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:39.823Z"}'

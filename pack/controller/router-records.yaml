@@ -55,6 +55,7 @@ signatures:
       - repair: If the message shows a type name such as `host.v1`, ignore it.
       - check: If the message shows an ID, check whether that config type exists.
         command: ziti edge list config-types 'id="{.id}"'
+        expect: a row for it if it exists.
       - repair: If the type is missing, recreate the config with an existing type and attach it to the service.
         command: ziti edge create config {.name|a name for the configuration} {.type} {.json|the settings as JSON} && ziti edge update service {.service} -c {.name|a name for the configuration}
         warning: "`-c` replaces the service's entire config list. Include its other configs, or they will be detached."
@@ -165,6 +166,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
+        for: any
     see-also: The message does not identify the router.
 
   - id: controller-record-not-updated
@@ -264,6 +266,7 @@ signatures:
     steps:
       - check: Check that the cluster has a leader, then rerun the validation.
         command: '@cluster list'
+        expect: one member with true in the LEADER column.
         run-on: the controller's host
 
   - id: router-record-not-refreshed

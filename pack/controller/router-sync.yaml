@@ -61,6 +61,7 @@ signatures:
         for: record-unreadable
       - check: Compare the router's edge status with its fabric status.
         command: ziti edge list edge-routers 'id="{routerId}"'; ziti fabric list routers 'id="{routerId}"'
+        expect: online in both lists.
       - repair: >-
           If the router stays offline in the edge list but connected in the fabric list for several minutes, restart
           it.
@@ -199,6 +200,7 @@ signatures:
     steps:
       - check: Check whether the controller's router data model differs from its database. The filter skips all routers.
         command: ziti fabric validate router-data-model 'id="none"'
+        expect: no differences if the data model is intact.
         versions: '>=1.1.8'
       - repair: If the changed entity still exists, make a small edit to it, so that it is published again.
       - repair: If the controller still differs, restart it to rebuild the router data model.

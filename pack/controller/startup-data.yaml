@@ -116,6 +116,7 @@ signatures:
       - repair: Start the controller to retry the backup and migration.
         command: '@start ziti-controller'
         run-on: the controller's host
+        for: any
     see-also: The `snapshotting database to file` message shows the backup's path.
 
   - id: snapshot-swap-failed
@@ -205,6 +206,7 @@ signatures:
       - repair: Start the controller to retry the restore.
         command: '@start ziti-controller'
         run-on: this controller's host
+        for: any
     samples:
       match: ['panic: unable to rename current db file [/srv/raft/ctrl-ha.db] to [/srv/raft/ctrl-ha.db.previous] (rename /srv/raft/ctrl-ha.db /srv/raft/ctrl-ha.db.previous: permission denied)']
 

@@ -43,6 +43,7 @@ signatures:
         run-on: the controller's host
         warning: do not delete or replace data to make the controller start. Data is rarely the cause.
         impact: stop
+        for: any
     see-also: In 1.7 and earlier, a panic repeats the same error.
     samples:
       match:
@@ -198,6 +199,7 @@ signatures:
       - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
+        for: any
 
   - id: web-protocol-twice
     title: Two listeners use the same port and protocol
@@ -412,6 +414,7 @@ signatures:
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
+        for: any
     see-also: >-
       This usually appears in the `error` field of `error starting ziti-controller` or
       `error loading ziti router config`. `[dialer]` means an item in the router's `dialers` list.

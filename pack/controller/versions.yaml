@@ -275,6 +275,7 @@ diagnoses:
         warning: its routers and clients must fail over until it is back.
         impact: stop
         member: '{.another}'
+        for: any
       - repair: If one has not caught up after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.

@@ -14,6 +14,7 @@ signatures:
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -30,6 +31,7 @@ signatures:
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -77,6 +79,7 @@ signatures:
     meaning: The dialed service has terminators, but none with the requested instance ID.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - prevent: Until you upgrade, stop the dialing client or start the missing instance to prevent another panic.
@@ -163,8 +166,11 @@ signatures:
       other router can connect. A goroutine dump shows the accept blocked for minutes.
     steps:
       - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
 
   - id: defect-edge-886
     title: Controller deadlocks while evaluating posture checks
@@ -178,8 +184,11 @@ signatures:
       The deadlock occurs if the database file grows during evaluation. A goroutine dump shows it waiting for a lock.
     steps:
       - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
 
   - id: defect-fabric-301
     title: Controller panics when circuit creation fails on a deleted router
@@ -193,6 +202,7 @@ signatures:
     meaning: A router on the attempted path was deleted while the circuit was being created.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -246,6 +256,7 @@ signatures:
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -261,6 +272,7 @@ signatures:
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -300,6 +312,7 @@ signatures:
     meaning: A race occurs when sessions for the same service are added and removed at the same time.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -315,6 +328,7 @@ signatures:
     meaning: An identity removed its MFA enrollment while the posture data of its API sessions was changing.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -330,6 +344,7 @@ signatures:
     meaning: The deletion raced with a posture update or with the deletion of another of the identity's API sessions.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -345,6 +360,7 @@ signatures:
     meaning: Repeated disconnects and reconnects trigger `close of closed channel`.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -362,8 +378,11 @@ signatures:
       A goroutine dump shows it in `chan send`.
     steps:
       - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
 
   - id: defect-edge-571
     title: Controller panics on a heartbeat for a deleted API session
@@ -377,6 +396,7 @@ signatures:
     meaning: A router reported activity for an API session that had just ended.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -392,6 +412,7 @@ signatures:
     meaning: A peer sent a message with invalid headers.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - investigate: Identify the peer from the connections logged before the panic.
@@ -421,8 +442,11 @@ signatures:
       The deadlock occurs if the database file grows during the cleanup. A goroutine dump shows it waiting for a lock.
     steps:
       - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
 
   - id: defect-fabric-122
     title: Controller panics when a link fails during a reroute
@@ -436,5 +460,6 @@ signatures:
     meaning: A second link failed while circuits were being moved to it from a failed link.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped

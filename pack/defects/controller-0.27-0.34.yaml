@@ -107,6 +107,7 @@ signatures:
     meaning: An attempt to route a circuit failed, and a router on the attempted path had disconnected.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - investigate: Investigate why the router disconnected.
@@ -150,6 +151,7 @@ signatures:
     meaning: This may be the same bug as openziti/ziti#4108, which is fixed in 1.6.18.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -208,6 +210,7 @@ signatures:
       first fix in 0.30.5 (openziti/ziti#1460).
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -224,6 +227,7 @@ signatures:
     meaning: The router has no certificate fingerprint on record, for example during re-enrollment.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -266,6 +270,7 @@ signatures:
     meaning: The retry began while the first attempt was still logging.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 
@@ -295,8 +300,11 @@ signatures:
       goroutine dump.
     steps:
       - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
 
   - id: defect-edge-1253
     title: Controller panics on a hello from a mismatched router version

@@ -44,8 +44,11 @@ signatures:
       whole controller. The lock wait is visible only in a goroutine dump.
     steps:
       - repair: Restart the controller.
+        command: '@restart ziti-controller'
+        run-on: "{.at|the controller's host}"
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
 
   - id: defect-ziti-4240
     title: Controller panics on a JWT session from an old router
@@ -76,6 +79,7 @@ signatures:
       removed.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - prevent: Until you upgrade, reduce terminator churn, which makes the crash less likely.
@@ -133,6 +137,7 @@ signatures:
       was reported with routers that flap or fail to authenticate.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - prevent: Keep the flapping router stopped until you upgrade.
@@ -159,6 +164,7 @@ signatures:
     meaning: A router forwarded an access token whose identity has a revocation record.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
 

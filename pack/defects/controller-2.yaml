@@ -124,8 +124,10 @@ signatures:
       - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
+        for: any
       - confirm: Confirm that the controller stays up.
         command: systemctl status ziti-controller
+        expect: running, with no restart since yours.
         run-on: the controller's host
 
   - id: defect-ziti-3759
@@ -188,6 +190,7 @@ signatures:
     meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - prevent: >-
@@ -208,6 +211,7 @@ signatures:
       intended and no data is lost.
     steps:
       - repair: Restart the controller if it has not restarted automatically.
+        command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
       - investigate: If no restore precedes the panic, investigate the database error in the message.

@@ -14,6 +14,7 @@ signatures:
     meaning: The controller, or a proxy in front of it, omitted the response length.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -30,6 +31,8 @@ signatures:
       if no router is reachable.
     steps:
       - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-773
@@ -46,6 +49,7 @@ signatures:
       immediately, for example without an API session.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -90,6 +94,8 @@ signatures:
       crash or leave services without terminators.
     steps:
       - repair: Restart the hosting tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the hosting tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-734
@@ -119,6 +125,7 @@ signatures:
       succeeds.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -150,6 +157,8 @@ signatures:
       unparsable DNS queries also leak. Occasional failures under heavy load are normal.
     steps:
       - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-601
@@ -164,6 +173,7 @@ signatures:
     meaning: The latency probe timed out, for example after sleep or on an idle connection.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -196,6 +206,8 @@ signatures:
     meaning: Comparing the old and new configs loops indefinitely, and all traffic stops.
     steps:
       - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
       - prevent: Until you upgrade, change service configs only in a maintenance window.
 
@@ -268,6 +280,7 @@ signatures:
       An application sent non-DNS data to the tunneler's nameserver. Fixed versions log the same error and continue.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -322,5 +335,6 @@ signatures:
     meaning: The tunneler's nameserver segfaults while parsing the query.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped

@@ -59,6 +59,7 @@ signatures:
     meaning: Deleting a hosted service, or revoking all of the identity's access to it, triggers the crash.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -87,6 +88,7 @@ signatures:
     meaning: The token update arrives after the previous API session has ended.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -132,6 +134,8 @@ signatures:
     meaning: The client received an invalid public key for the hosting tunneler, so end-to-end encryption failed.
     steps:
       - repair: Restart the hosting tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the hosting tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1068
@@ -214,6 +218,8 @@ signatures:
     meaning: Closing a connection mid-dial creates a cycle in the TCP connection list, which stalls all connections.
     steps:
       - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-883
@@ -228,6 +234,7 @@ signatures:
     meaning: The controller's response contained no recovery codes.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -243,6 +250,7 @@ signatures:
     meaning: The controller list includes a member whose API entry has no version.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -275,6 +283,7 @@ signatures:
       2.0.0-alpha builds that preceded 1.2.0.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 

@@ -101,6 +101,7 @@ signatures:
       successful renewal logs the same info messages, so only `zlog explain` recognizes them.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -250,6 +251,7 @@ signatures:
       host config, the tunneler can crash. With the same config, the service is not hosted again.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -280,6 +282,7 @@ signatures:
     meaning: Logging the identity's name during removal or shutdown causes a use-after-free.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -371,6 +374,8 @@ signatures:
       access. The message is logged only at debug level, and an occasional one is normal.
     steps:
       - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1065
@@ -398,6 +403,7 @@ signatures:
     meaning: An edge router was discovered before the identity's details had loaded, for example after a timeout.
     steps:
       - repair: Restart the tunneler if it has not restarted automatically.
+        command: '@start ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         for: stopped
 
@@ -442,4 +448,6 @@ signatures:
       `ztx_process_deadlines` only briefly. The only known trigger is in C SDK 1.9.4, which no tunneler release uses.
     steps:
       - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.

@@ -29,6 +29,7 @@ signatures:
     meaning: The panic occurs while logging the start of the connection.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -46,6 +47,7 @@ signatures:
       log `panic during xgress dial`.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - prevent: Host wildcard services on a fixed version.
@@ -77,6 +79,7 @@ signatures:
       The router lost a hosted service during terminator setup, for example because of a missing edge router policy.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -106,6 +109,7 @@ signatures:
     meaning: The panic occurs if the tunnel listener is absent or has not started yet.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -124,6 +128,7 @@ signatures:
     meaning: A peer opened a second channel of the same type for an existing link.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -152,6 +157,7 @@ signatures:
     meaning: A peer that already has a link dialed another before the control channel was up.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -194,6 +200,7 @@ signatures:
     meaning: A peer dialed a link before the control channel was up.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -271,6 +278,7 @@ signatures:
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - investigate: Find out why the router could not reach its controller.
@@ -288,6 +296,7 @@ signatures:
     meaning: The controller announced an API session before sending the full list, usually just after router startup.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -304,6 +313,8 @@ signatures:
       lock.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-edge-623
@@ -319,6 +330,8 @@ signatures:
       for a lock.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-fabric-223
@@ -344,6 +357,7 @@ signatures:
     panic: slice bounds out of range
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - investigate: Identify the peer from the connections logged before the panic.
@@ -360,6 +374,7 @@ signatures:
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 

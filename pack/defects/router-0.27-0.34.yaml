@@ -28,6 +28,8 @@ signatures:
       dump shows minutes in `IO wait`.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
       - investigate: Check for a firewall or proxy that drops link traffic.
 
@@ -44,6 +46,8 @@ signatures:
       seconds.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-edge-1597
@@ -84,6 +88,7 @@ signatures:
     meaning: The controller's API session list arrived late or incomplete, and the router ran its failure handler twice.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -145,6 +150,7 @@ signatures:
       - repair: Start the router.
         command: '@start ziti-router'
         run-on: the router's host
+        for: any
 
   - id: defect-ziti-1471
     title: Router links are missing after a controller restart
@@ -171,6 +177,7 @@ signatures:
     meaning: The link was closed before its setup had finished.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -185,6 +192,8 @@ signatures:
     meaning: The router stops processing session messages. The hang is visible in a goroutine dump.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-edge-1366

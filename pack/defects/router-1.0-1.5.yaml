@@ -16,6 +16,8 @@ signatures:
       blocked too, as a goroutine dump shows.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2692
@@ -174,5 +176,6 @@ signatures:
     meaning: The link's second channel was probably still being established.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped

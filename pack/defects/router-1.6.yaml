@@ -30,6 +30,8 @@ signatures:
       old one. The error is legitimate if no controller is connected.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3526
@@ -85,6 +87,7 @@ signatures:
     meaning: The router sends one shared message about its clients' sessions to several controllers concurrently.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -115,6 +118,7 @@ signatures:
       cost or precedence.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -131,6 +135,7 @@ signatures:
       result.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
 
@@ -146,6 +151,8 @@ signatures:
     meaning: An authenticated client sent a cost header shorter than two bytes. The Go and C SDKs never do this.
     steps:
       - repair: Restart the router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
       - investigate: >-
           Look for a custom client among the identities that use this router. In 1.6, it needs no Bind permission.
@@ -200,6 +207,7 @@ signatures:
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
@@ -226,6 +234,7 @@ signatures:
     meaning: The check prompts on wake or unlock, but the client has never reported that event.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
@@ -276,6 +285,7 @@ signatures:
       `ziti fabric validate router-ert-terminators` and `ziti fabric inspect ert-terminators` both trigger the panic.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - prevent: Until you upgrade, inspect ERT terminators only against routers with a tunnel listener.

@@ -87,6 +87,7 @@ signatures:
     meaning: A client that had reported no MAC addresses tried to dial or bind a service that requires the check.
     steps:
       - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
       - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
@@ -146,8 +147,10 @@ signatures:
       - repair: Start the router.
         command: '@start ziti-router'
         run-on: the router's host
+        for: any
       - confirm: Confirm that the router stays up.
         command: systemctl status ziti-router
+        expect: running, with no restart since yours.
         run-on: the router's host
 
   - id: defect-ziti-4058

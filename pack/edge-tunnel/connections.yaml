@@ -195,11 +195,11 @@ signatures:
         check: Check that the client's edge routers are online, and start any that is stopped.
         command: ziti edge list edge-routers 'true limit none'
         expect: ONLINE true.
-        for: router-offline
+        for: [router-offline, own-router-down]
       - case: otherwise
-        check: Look for errors or a gap in the edge router's log at that time.
+        check: Look for errors or a gap in the log at that time.
         command: '@log-recent ziti-router 1h'
-        run-on: that router's host
+        run-on: each edge router that the client uses
       - investigate: >-
           Look in the system log for a Wi-Fi, VPN or address change at that time. If there is none, read the edge
           routers' logs.
@@ -429,6 +429,8 @@ signatures:
         for: too-many-open
       - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
+        expect: >-
+          a successful connection. A refusal means that nothing listens there, and a timeout suggests a firewall.
         run-on: the hosting tunneler's host
         for: [connect-fails, not client-side or no-socket]
       - investigate: If the backend server was reachable, read its log for the same time.

@@ -322,6 +322,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        for: any
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-edge-tunnel:resolvers.c:423 dns_update_systemd_resolved() Failed to translate DNS address. Received: 100.64.0'
@@ -384,6 +385,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        for: any
       - prevent: Enlarge the range in `ZITI_DNS_IP_RANGE` or `--dns-ip-range`, or it will run out again.
         warning: an overlapping network becomes unreachable.
         for: resolved
@@ -413,6 +415,7 @@ signatures:
     steps:
       - check: Check that the host has a network route.
         command: '@show-routes'
+        expect: a default route.
         run-on: the client
       - repair: If `--dns-upstream` is set, correct or remove it, then restart the tunneler.
         run-on: the client
@@ -442,6 +445,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
+        for: any
     samples:
       match:
         - '(7)[       12.000]    WARN tunnel-cbs:ziti_dns.c:262 ziti_dns_set_upstream() upstream address[dns.example.com] is not IP format'
@@ -486,6 +490,7 @@ signatures:
       - repair: If the domain's MX, SRV and TXT records are not needed, ignore this message.
       - check: If they are needed, check that the domain's service has a terminator.
         command: ziti edge list terminators 'service.name="{.service}"'
+        expect: at least one row. Without one, nothing hosts the service.
       - repair: If the service has no terminator, start the hosting tunneler.
         run-on: the hosting tunneler's host
         for: stopped

@@ -138,6 +138,7 @@ signatures:
     steps:
       - check: Check that the service has terminators on other routers.
         command: ziti edge list terminators 'service.name="{service,bound}"'
+        expect: rows with a different router. Without any, the service is down.
       - repair: Wait 30 seconds for the automatic retry.
         for: just-began
       - investigate: If one router keeps rejecting the bind, check its connection to the controllers.
@@ -145,6 +146,7 @@ signatures:
         run-on: that router's host
       - check: If every router rejects it, check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service,bound} -q
+        expect: 'OKAY and `Bind: Y`. An ERROR row says what is missing.'
         for: no-service-policy
     see-also: >-
       Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
@@ -275,6 +277,7 @@ signatures:
     steps:
       - check: Resolve the server's hostname.
         command: '@resolve {.name}'
+        expect: an address. No output means that the name does not resolve.
         run-on: the hosting tunneler's host
         for: dns-fails
       - repair: >-

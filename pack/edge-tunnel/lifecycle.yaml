@@ -325,6 +325,7 @@ diagnoses:
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'
         warning: restarting drops the connections of the tunneler's other identities.
+        for: any
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
         expect: a `Services` list under the identity.

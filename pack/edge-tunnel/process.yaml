@@ -97,6 +97,7 @@ signatures:
         for: no-directory
       - check: Check that the `ziti` group exists.
         command: getent group ziti
+        expect: one line. No output means that it does not exist.
         run-on: the client
         for: not group-exists or macos-group
       - repair: If a second tunneler process is running, stop it.
@@ -112,7 +113,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
-        for: not no-directory
+        for: [not no-directory, any]
 
   - id: tunneler-crashed
     title: Tunneler crashed
@@ -194,6 +195,7 @@ signatures:
       - repair: Start the tunneler.
         command: '@start ziti-edge-tunnel'
         run-on: the client (Linux package)
+        for: any
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
@@ -288,10 +290,12 @@ signatures:
       - repair: Wait for the client to resubmit its data. It does not resend the report of a wake or an unlock.
       - check: If the error persists, check that the controller responds.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: not failed-update-posture
       - check: Check that the edge router is online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.
         for: failed-update-posture
     see-also: Affected dials report `failed posture check`.
 

@@ -58,6 +58,7 @@ network:
           for: no-router-policy
         - confirm: Confirm that the policy advisor shows a common router.
           command: ziti edge policy-advisor identities {name} {service|the service} -q
+          expect: a number above 0 after `Common Routers`.
     - id: service-router-policy-missing
       claim: no service edge router policy gives {service} a router
       headline: No service edge router policy gives {service} an edge router
@@ -72,6 +73,7 @@ network:
           for: no-router-policy
         - confirm: Confirm that the policy advisor shows common routers.
           command: ziti edge policy-advisor services {service} -q
+          expect: a number above 0 after `Common Routers`.
     - id: router-policies-disjoint
       claim: the router policies give {names} no router for {service}
       headline: The router policies give {names} no edge router in common with {service}
@@ -94,6 +96,7 @@ network:
           if: {known: router}
         - confirm: Confirm that the policy advisor shows a common router.
           command: ziti edge policy-advisor identities {name} {service} -q
+          expect: a number above 0 after `Common Routers`.
     - id: allowed-routers-offline
       claim: the edge routers of {names|the identity} are offline
       headline: All edge routers that {names|the identity} can use for {service|the service} are offline

@@ -12,6 +12,7 @@ diagnoses:
     remedy:
       - check: Check whether an existing policy needs a role attribute that the identity or the service is missing.
         command: ziti edge list service-policies 'true limit none'
+        expect: a policy whose identity roles match the identity, and whose service roles match the service.
         run-on: a host with the ziti CLI
       - repair: If the identity should have access, create a policy. Use `Bind` instead of `Dial` for hosting.
         risky: true
@@ -62,6 +63,7 @@ diagnoses:
         risky: true
       - confirm: Confirm that the policy advisor shows a common router.
         command: ziti edge policy-advisor identities {f.identity} {f.service} -q
+        expect: a number above 0 after `Common Routers`.
         run-on: a host with the ziti CLI
     causes: [{id: service-has-none, if: {text: [problem=service]}}]
     confirm: [{command: "ziti edge policy-advisor identities {f.identity} {f.service} -q", expect: "Common Routers: (0/0)"}]

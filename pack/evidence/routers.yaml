@@ -82,6 +82,7 @@ diagnoses:
         run-on: each router's host
       - confirm: Confirm that the routers are online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.
         run-on: a host with the ziti CLI
     confirm: [{command: ziti edge list edge-routers 'true limit none', expect: ONLINE is false in every row}]
     alternatives: [{cause: The routers are connected only to other controllers, check: a list from another controller shows them as online}]

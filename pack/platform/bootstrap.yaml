@@ -286,6 +286,7 @@ signatures:
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
+        for: any
       - confirm: Confirm that the certificate was renewed.
         command: '@read-data ziti-controller pki/intermediate/certs/server.chain.pem | openssl x509 -noout -enddate'
         expect: an expiration date many months away.

@@ -30,6 +30,7 @@ signatures:
         warning: recreating the container drops its connections and deletes any data that is not in a volume.
       - confirm: Confirm that the container stays up.
         command: docker ps -a
+        expect: a STATUS of `Up`, with a time that keeps growing.
         run-on: the host
 
   - id: container-killed
@@ -57,6 +58,7 @@ signatures:
         run-on: the host
       - confirm: Confirm that the container is running again.
         command: docker ps -a
+        expect: a STATUS of `Up`, with a time that keeps growing.
         run-on: the host
 
   - id: container-started

@@ -270,6 +270,7 @@ signatures:
         command: kubectl label namespace {.other-namespace|the namespace of the pod} {.key}={.value}
       - confirm: Wait up to two minutes for the pod to start.
         command: kubectl -n {.namespace} get pods -w
+        expect: '`Running`, with every container ready.'
 
   - id: trust-source-not-found
     title: trust-manager cannot find the bundle's source certificate
@@ -321,6 +322,7 @@ signatures:
         command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate
       - check: Check the cert-manager pods, and fix any that are not running.
         command: kubectl -n cert-manager get pods
+        expect: '`Running`, with every container ready.'
         warning: >-
           do not delete secrets to start over. Without `edge-root-secret` or `edge-signer-secret`, enrolled routers
           and clients may stop trusting the controller.

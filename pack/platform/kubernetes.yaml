@@ -19,6 +19,7 @@ signatures:
     steps:
       - check: List the current PVC settings.
         command: kubectl -n {.namespace} get pvc -o wide
+        expect: the size, access modes and storage class that the values must keep.
       - repair: Set `persistence` (`pvc` for the tunneler) to match them, and rerun the upgrade.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: do not delete the PVC; you would lose the database and all identities.
@@ -118,6 +119,7 @@ signatures:
         warning: replacing the pod drops its connections.
       - confirm: Confirm that the pod's restart count has stopped rising.
         command: kubectl -n {.namespace} get pods
+        expect: the same number under RESTARTS a few minutes apart.
     see-also: For a Docker container, see `container-killed-for-memory`.
 
   - id: pod-container-terminated
@@ -242,6 +244,7 @@ signatures:
     steps:
       - check: Read the pod's scheduling events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -10
+        expect: a `FailedScheduling` event that says why no node fits.
       - repair: >-
           Free capacity or the host port, restore any missing node, or adjust `resources`, `nodeSelector` or
           `tolerations`.
@@ -353,6 +356,7 @@ signatures:
     steps:
       - check: Check that a replacement pod is running.
         command: kubectl -n {.namespace} get pods -o wide
+        expect: '`Running`, with every container ready.'
       - prevent: Free resources on the node, or reserve them with `resources.requests`.
       - confirm: Confirm that no more pods are evicted.
         command: kubectl -n {.namespace} get events --field-selector reason=Evicted
@@ -389,6 +393,7 @@ signatures:
         warning: replacing the pod drops its connections.
       - confirm: Confirm that the pod's restart count has stopped rising.
         command: kubectl -n {.namespace} get pods
+        expect: the same number under RESTARTS a few minutes apart.
 
   - id: pod-process-not-running
     title: 'Pod is not ready: its OpenZiti process is not running'
@@ -402,6 +407,7 @@ signatures:
     steps:
       - check: Check whether the pod has become ready.
         command: kubectl -n {.namespace} get pod {.pod}
+        expect: '`Running`, with every container ready.'
       - check: If it has not, read the log of the container's last run. Omit `--previous` if it has never restarted.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --ignore-errors --previous --tail 50
         expect: an error just before the exit. Pass those lines to zlog for its repair.
@@ -444,6 +450,7 @@ signatures:
         command: kubectl -n {.namespace} get pod {.pod} -o wide
       - check: Check that the network plugin's pod is running on that node.
         command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
+        expect: '`Running`, with every container ready.'
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.

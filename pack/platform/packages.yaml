@@ -21,6 +21,7 @@ signatures:
     steps:
       - check: Search for remaining references to the old directory.
         command: sudo grep -rIl /var/lib/private/ziti /etc /opt/openziti /usr/local 2>/dev/null
+        expect: no output. Any file that is listed still refers to it.
         run-on: the host
       - repair: Remove the directory containing MIGRATED.txt before any downgrade to a 1.x package.
         run-on: the host
@@ -78,6 +79,7 @@ signatures:
         run-on: the host
       - confirm: Confirm that the service is running.
         command: systemctl status ziti-controller ziti-router
+        expect: running, with no restart since yours.
         run-on: the host
     see-also: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
 

@@ -201,6 +201,7 @@ signatures:
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
         warning: this drops its connections until clients reconnect.
+        for: any
     samples:
       match:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
@@ -322,8 +323,8 @@ diagnoses:
         run-on: '{node}'
         for: [not zrok, stopped]
       - investigate: >-
-          Search {end.tracker|the program's issue tracker} for the panic message and `{end.crash.called|the first
-          function}`. If there is no match, open an issue with the full stack trace and version.
+          Search {end.tracker|the program's issue tracker} for the panic message and the function
+          {end.crash.called|at the top of the stack trace}. If there is no match, open an issue with the full stack trace and version.
       - prevent: If the panic recurs, upgrade to the version with the fix, or else to the latest version.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
     confirm:

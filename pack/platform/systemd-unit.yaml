@@ -118,6 +118,7 @@ signatures:
     steps:
       - check: Look up the working directory and check that it exists.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p WorkingDirectory -p User
+        expect: the directory, and the user that must be able to enter it.
         run-on: the host
       - case: the directory is missing
         repair: Mount its volume or move it back.
@@ -130,6 +131,11 @@ signatures:
         for: not missing
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
+        run-on: the host
+        for: any
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
         run-on: the host
 
   - id: service-data-folder-in-the-way
@@ -182,6 +188,11 @@ signatures:
       - repair: Start the service.
         command: '@start {.unit|ziti-controller or ziti-router}'
         run-on: the host
+        for: any
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
+        run-on: the host
     see-also: >-
       An older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In that
       case, reinstall the 2.x package.
@@ -208,6 +219,7 @@ signatures:
     steps:
       - check: Identify the missing file.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p EnvironmentFiles
+        expect: a list of paths. Each with `ignore_errors=no` must exist.
         run-on: the host
       - repair: >-
           Reinstall the same version of the package to restore the default file. With dnf, use `dnf reinstall`.
@@ -218,6 +230,10 @@ signatures:
         warning: back up the unit's override.conf in /etc/systemd/system first; 1.x packages can overwrite it.
       - repair: Restore your own settings in the file, and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
+        run-on: the host
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
         run-on: the host
     see-also: >-
       A 1.x controller renews its generated certificates at startup only with `ZITI_BOOTSTRAP=true`, which the default
@@ -241,9 +257,11 @@ signatures:
     steps:
       - check: Check whether the host is a container.
         command: systemd-detect-virt
+        expect: a name such as `lxc` or `docker` in a container.
         run-on: the host
       - check: If it is a Proxmox LXC container, list its features.
         command: pct config {.ctid|the container ID} | grep features
+        expect: '`nesting=1` if nesting is enabled.'
         run-on: the Proxmox host
       - repair: If `nesting` is not among them, enable it, then restart the container.
         command: pct set {.ctid|the container ID} -features {.features|nesting=1 and the existing features}
@@ -274,6 +292,7 @@ signatures:
     steps:
       - check: Check which capabilities the unit needs and whether the host is a container.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p AmbientCapabilities; systemd-detect-virt
+        expect: the capabilities, and then a name such as `lxc` or `docker` in a container.
         run-on: the host
       - case: the tunneler only hosts services
         repair: Override the unit to use `ziti-edge-tunnel run-host` and an empty `AmbientCapabilities=`.
@@ -284,6 +303,14 @@ signatures:
         run-on: the container host
         warning: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
         risky: true
+      - repair: Start the service.
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
+        run-on: the host
+        for: any
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
+        run-on: the host
 
   - id: service-with-two-start-commands
     title: systemd unit has a second ExecStart or another invalid setting
@@ -312,6 +339,11 @@ signatures:
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
+        for: any
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
+        run-on: the host
 
   - id: service-file-not-reloaded
     title: systemd unit changed on disk and needs a daemon-reload
@@ -335,6 +367,7 @@ signatures:
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
         warning: this drops the service's connections.
+        for: any
 
   - id: service-preparation-failed
     title: Service's pre-start script failed
@@ -426,6 +459,10 @@ signatures:
         command: sudo systemctl unmask {.unit|the systemd unit, such as ziti-router} && @enable {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
+        run-on: the host
 
   - id: service-did-not-stop-in-time
     title: systemd killed the service after its stop timeout

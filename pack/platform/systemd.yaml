@@ -174,6 +174,7 @@ signatures:
         run-on: the host
       - confirm: Confirm that the service is running again.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: running, with no restart since yours.
         run-on: the host
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 

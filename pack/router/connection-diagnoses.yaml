@@ -96,6 +96,9 @@ diagnoses:
         repair: Recreate the router and enroll it.
         recipe: recipe-recreate-router
         for: not router-on-record
+      - confirm: Unless you stopped the router, confirm that it is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     confirm:
       - command: ziti fabric list routers 'limit none'
         expect: the router's ID is missing, or `-j` shows a different fingerprint

@@ -176,6 +176,7 @@ signatures:
     steps:
       - check: Check that every controller lists the router.
         command: ziti fabric inspect connected-routers
+        expect: the router's ID under each controller that it is connected to.
       - repair: If one does not and the router has logged nothing about it since, restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -590,6 +591,7 @@ signatures:
     steps:
       - check: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no differences if the data model is intact.
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         for: router-data-model
       - prevent: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.

@@ -196,6 +196,7 @@ signatures:
         for: [just-began, not sync-strategy]
       - check: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
+        expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the controller's host
         for: not sync-strategy
       - prevent: Upgrade the controller or the router, whichever is older.
@@ -226,6 +227,7 @@ signatures:
     steps:
       - check: Compare the routers' Version column with the controllers' version.
         command: ziti fabric list routers 'true limit none'
+        expect: the same minor version on routers and controllers.
       - prevent: Upgrade everything to the same minor version, starting with the controllers.
         run-on: all controllers and routers
         warning: back up the controller databases first. Restarting a router drops all of its connections.
@@ -407,6 +409,7 @@ signatures:
         for: not unknown-posture-response
       - check: If many users are affected, check the router's connections to the controllers.
         command: ziti fabric inspect router-controllers
+        expect: a connection to each controller.
         for: not unknown-posture-response
       - repair: Take no action unless a posture check fails. If one does and the client is newer, upgrade the router.
         warning: upgrading restarts the router and drops its connections.

@@ -237,6 +237,9 @@ signatures:
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: "{.at|the router's host}"
         for: [not too-many-open, connect-fails]
+      - repair: If the server's name is right, restore its DNS record, or fix the router's resolver.
+        if: {text: [no such host]}
+        for: not too-many-open
       - repair: If that fails, start the backend server, or open its port in the firewall.
         for: [not too-many-open, connect-fails, server-down]
         risky: true
@@ -457,6 +460,8 @@ signatures:
     steps:
       - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: '@test-port {.controller|the controller hostname} {.control-port|its control port}' # the line's port is the backend's
+        expect: >-
+          a successful connection. A refusal means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: connect-fails
       - repair: Restore connectivity between the router and the controller.

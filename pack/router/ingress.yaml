@@ -243,6 +243,7 @@ signatures:
     steps:
       - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{serviceName}"'
+        expect: a row for it if it exists.
         for: service-not-found
       - repair: Configure the client to authenticate with OIDC or to use the V1 dial path.
         for: not service-not-found or no-service-header
@@ -357,6 +358,7 @@ signatures:
     steps:
       - check: Check the router's clock and correct it if necessary.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: the router's host
         for: clock-wrong
       - repair: >-
@@ -383,6 +385,7 @@ signatures:
     steps:
       - check: Check the clocks for skew, and correct them if necessary.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: the router's host and the controllers' hosts
         for: clock-wrong
       - repair: Restart the client so that it requests a new certificate.

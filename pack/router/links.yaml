@@ -344,6 +344,7 @@ signatures:
     steps:
       - check: Check whether the controller is missing any of the router's links.
         command: ziti fabric validate router-links 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors if the routers and the controller agree on the links.
       - repair: If links are missing, restart the router during a quiet period so that it reports them again.
         command: '@restart ziti-router'
         run-on: the router's host
@@ -419,8 +420,10 @@ signatures:
     steps:
       - check: If this persists, check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
+        expect: the router's ID under each controller that it is connected to.
       - check: Once it is connected, validate the router's links against the controller.
         command: ziti fabric validate router-links 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
+        expect: no errors if the routers and the controller agree on the links.
     samples:
       match:
         - '{"ctrlId":"ctrl1","linkId":"5LXnjQEcgKMM2xT4BFj3pD","file":"github.com/openziti/ziti/v2/router/link/link_registry.go:847","level":"error","msg":"timeout sending link fault","time":"2026-11-22T20:02:53.424Z"}'

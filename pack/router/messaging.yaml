@@ -114,6 +114,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+        for: any
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/handler_ctrl/dial.go:55","level":"error","msg":"invalid Xlink dialers configuration","time":"2026-11-22T20:02:53.424Z"}'
@@ -219,6 +220,7 @@ signatures:
     steps:
       - check: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers 'true limit none'
+        expect: the same minor version on routers and controllers.
 
   - id: connect-events-not-queued
     title: Controller dropped a router's connect events

@@ -39,6 +39,7 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the router's host
+        for: any
       - confirm: Confirm that the router stays up.
         command: '@status ziti-router'
         expect: it is still running a minute after its start.
@@ -90,6 +91,7 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the router's host
+        for: any
       - confirm: Confirm that the router stays up.
         command: '@status ziti-router'
         expect: it is still running a minute after its start.
@@ -124,6 +126,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+        for: any
     see-also: If the proxy is required, `unable to connect controller` follows.
 
   - id: controller-could-not-connect-to-router
@@ -147,6 +150,7 @@ signatures:
     steps:
       - check: Check whether the router is connected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
+        expect: the router's ID under each controller that it is connected to.
       - repair: If it is not, fix the problem in `error`; the controller redials automatically.
 
   - id: router-greeting-not-sent

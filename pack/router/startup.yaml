@@ -133,6 +133,7 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
       - confirm: Confirm that the router stays up.
         command: '@status ziti-router'
         expect: it is still running a minute after its start.
@@ -194,6 +195,7 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
       - confirm: Confirm that the router stays up.
         command: '@status ziti-router'
         expect: it is still running a minute after its start.
@@ -339,6 +341,7 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
       - confirm: Confirm that the router stays up.
         command: '@status ziti-router'
         expect: it is still running a minute after its start.
@@ -382,6 +385,7 @@ signatures:
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
         run-on: the affected host
+        for: any
       - confirm: Confirm that the router stays up.
         command: '@status ziti-router'
         expect: it is still running a minute after its start.

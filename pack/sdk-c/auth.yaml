@@ -347,6 +347,7 @@ signatures:
     steps:
       - check: Check that the controller is reachable, and the identity provider if one is used.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: connect-fails
       - repair: If the identity uses an identity provider, log in again (ziti-edge-tunnel 1.3 and later).
@@ -389,6 +390,7 @@ signatures:
     steps:
       - check: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: the client and the controller
       - prevent: In Windows, turn on "Set time automatically" in the date and time settings.
         if: {platform: windows}
@@ -609,6 +611,7 @@ signatures:
     steps:
       - check: Check that the controller is reachable, and start it or restore the connection if it is not.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version.
         run-on: the client
         for: connect-fails
     samples:

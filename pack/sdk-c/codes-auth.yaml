@@ -158,6 +158,7 @@ signatures:
     steps:
       - check: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
       - repair: If it has access and the error persists, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
@@ -237,6 +238,7 @@ signatures:
     steps:
       - check: Check the certificate's subject and dates.
         command: openssl x509 -in {.file|the certificate file} -noout -subject -dates
+        expect: a future notAfter date if the certificate is valid.
         run-on: the client
       - repair: Retry with the correct certificate.
         run-on: the client
@@ -299,6 +301,7 @@ signatures:
     steps:
       - check: Check that the CA is registered, verified and enabled for enrollment.
         command: ziti edge list cas
+        expect: a row for the CA, with V (verified) among its flags.
       - case: the CA is unverified
         repair: Verify it with its certificate and key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
@@ -328,6 +331,7 @@ signatures:
     steps:
       - check: Find the claim that the CA is configured to use.
         command: ziti edge list cas -j
+        expect: an `externalIdClaim` that says which part of the certificate must hold the ID.
       - repair: Reissue the certificate with that claim, or correct the CA's setting.
         warning: >-
           a new claim locks out every device of this CA whose identity lacks the matching `externalId`, including
@@ -402,7 +406,9 @@ signatures:
         risky: true
       - case: otherwise
         repair: Create an identity and enroll with its token instead.
-        command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
+        command: ziti edge create identity {.name|a name for the identity} -o new.jwt
+      - case: otherwise
+        recipe: recipe-use-identity-token
 
   - id: sdk-code-api-session-invalid
     title: Edge router rejected a refreshed API session
@@ -426,3 +432,4 @@ signatures:
         for: just-began
       - check: If the error persists, check whether it involves only one router and whether that router is online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.

@@ -22,6 +22,7 @@ signatures:
     steps:
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
       - investigate: Read the preceding log line for the underlying DNS, network, TLS or API error.
         command: '@log-last ziti-edge-tunnel 50'
@@ -95,6 +96,7 @@ signatures:
     steps:
       - check: Check the identity's Dial and Bind permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
       - check: Find the identity roles that the service's policies use.
         command: ziti edge list service-policies 'true limit none'
       - repair: If the identity should have access, add a matching role attribute to its existing ones.
@@ -136,8 +138,10 @@ signatures:
         run-on: the client (Linux package)
       - check: If the client had no edge router, check that one is online.
         command: ziti edge list edge-routers
+        expect: true in the ONLINE column.
       - check: If a router was connected, check the load on the hosting application and its backend server.
         command: uptime
+        expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the hosting tunneler's host
 
   - id: sdk-code-connabort
@@ -159,6 +163,7 @@ signatures:
         for: just-began
       - check: If the client does not reconnect, check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.
 
   - id: sdk-code-invalid-state
     title: Client is in an invalid state (ZITI_INVALID_STATE)
@@ -181,6 +186,7 @@ signatures:
     steps:
       - check: Check whether the identity is authenticated or is waiting for MFA or a browser login.
         command: '@tunneler tunnel_status'
+        expect: '`MfaNeeded` or `NeedsExtAuth` true if it is waiting.'
         run-on: the client (with sudo on Linux)
       - check: If it is not authenticated, read the preceding authentication messages.
         command: '@log-last ziti-edge-tunnel 50'
@@ -204,6 +210,7 @@ signatures:
         run-on: the client (Linux package)
       - check: Check whether the service requires encryption.
         command: ziti edge list services 'name="{.service}"'
+        expect: true in the ENCRYPTION REQUIRED column if it does.
       - repair: Use the same version and encryption mode.
         run-on: the client and the hosting tunneler
 

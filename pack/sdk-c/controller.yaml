@@ -57,6 +57,7 @@ signatures:
       - case: the certificate is valid
         check: Check the client's clock, and correct it if it is wrong.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: the client
         for: clock-wrong
     see-also: >-
@@ -217,6 +218,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
+        for: any
     samples:
       match: ['(77)[        0.120]   ERROR ziti-sdk:ziti.c:640 ztx_init_controller() ztx[1] no valid controllers found']
 
@@ -361,6 +363,7 @@ signatures:
     steps:
       - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: invalid-field
       - repair: Delete the expired enrollment, using its ID from `ziti edge list enrollments`.
         command: ziti edge delete enrollment {.id|the enrollment ID}

@@ -83,6 +83,7 @@ signatures:
         run-on: the client
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy or no-router-policy or router-offline
     samples:
       match:
@@ -266,6 +267,7 @@ signatures:
         for: stopped
       - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.
         for: router-offline
       - repair: >-
           Start the controller, or restore the router's connection to it. Leave routers and clients running so that
@@ -301,13 +303,14 @@ signatures:
     steps:
       - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: no-service-policy
       - repair: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not policies-failed
         risky: true
-      - check: Review the posture checks and bring the device into compliance.
+      - repair: Review the posture checks and bring the device into compliance.
         command: ziti edge list posture-checks 'true limit none'
         for: policies-failed
     see-also: >-
@@ -527,6 +530,7 @@ signatures:
     steps:
       - check: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy
       - repair: If the identity should have access, create a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
@@ -590,6 +594,7 @@ signatures:
         for: controller-unavailable
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: [not no-edge-routers, no-service-policy or no-router-policy or router-offline]
       - check: Find out whether it is the identity or the service that has no router.
         command: ziti edge policy-advisor identities {.identity} {service} -q

@@ -155,6 +155,7 @@ signatures:
       - case: the router rejects tokens as expired
         check: Check its clock, and correct it.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: '{router|that router''s host}'
       - case: the disconnects come at regular intervals
         repair: Raise the connection timeout of the load balancer or firewall in front of the router.
@@ -254,6 +255,7 @@ signatures:
         for: just-began
       - check: If the client lost several routers, check its own network path for packet loss.
         command: ping -c 20 {.router-address|the address of an edge router}
+        expect: no lost packets, and steady round-trip times.
         run-on: the client
       - prevent: If this recurs at regular intervals, raise the idle timeout on the firewall.
       - investigate: If other clients are affected, read the router's log.
@@ -278,8 +280,12 @@ signatures:
     steps:
       - check: Measure latency and packet loss to the router.
         command: ping -c 20 {.host}
+        expect: no lost packets, and steady round-trip times.
         run-on: the client
-      - check: Look for large transfers by other applications, and check the host's load.
+      - case: packets are lost or delayed
+        repair: Pause any large transfers, and repair or change the client's Wi-Fi, VPN or uplink.
+      - case: otherwise
+        repair: Find what keeps the CPU or the disk busy, and reduce that load.
         run-on: the client
 
   - id: client-waits-for-login-before-routers

@@ -39,6 +39,9 @@ signatures:
           deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
           about to use it.
         risky: true
+      - case: the controller's certificate or address changed
+        recipe: recipe-use-identity-token
+        risky: true
       - case: otherwise
         repair: Upgrade the client. An HA cluster needs C SDK 1.3.5 or later.
         run-on: the client
@@ -126,6 +129,7 @@ signatures:
         for: invalid-enrollment-token
       - check: Check that the certificate's CA is registered and verified.
         command: ziti edge list cas
+        expect: a row for the CA, with V (verified) among its flags.
         for: cert-failed-validation
       - repair: If it is not, and you trust that CA, register and verify it, and enable it for enrollment.
         warning: with automatic enrollment (`--autoca`), anyone with a certificate from that CA can create an identity.
@@ -254,6 +258,7 @@ signatures:
     steps:
       - check: Check the identity directory's permissions and free space.
         command: sudo ls -ld /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
+        expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client (Linux package)
       - repair: Free disk space, or make the directory writable by the tunneler.
       - repair: Issue a new token, valid for 30 minutes, and enroll with it under a new file name.

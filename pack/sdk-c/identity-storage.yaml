@@ -97,6 +97,7 @@ signatures:
         for: failed-parse
       - check: Check the file's owner, permissions and free disk space.
         command: ls -l {path|the identity file}; df -h {path|the identity file}
+        expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client
       - repair: Make the file and its directory writable by the client, or free disk space.
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
@@ -193,6 +194,7 @@ signatures:
     steps:
       - check: Check that zfw is installed, and list the interfaces.
         command: ls /opt/openziti/bin/zfw; ip -br link
+        expect: the file's path, and the diverter's interface among those listed.
         run-on: the client
       - repair: >-
           Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter` or
@@ -410,6 +412,7 @@ signatures:
     steps:
       - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: no-service
       - repair: If it does not but should, add the identity to a Dial policy for the service.
         warning: >-
@@ -474,6 +477,7 @@ signatures:
       - check: If the interface exists, check the tunneler's user and capabilities.
         if: {only-for: [linux]}
         command: systemctl show ziti-edge-tunnel -p User -p AmbientCapabilities
+        expect: the user, which is root if empty, and the capabilities that systemd grants it.
         run-on: the client (Linux package)
         for: not not-supported-on
       - repair: If it has neither root nor CAP_NET_RAW, grant it that capability.

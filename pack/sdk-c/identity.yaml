@@ -235,6 +235,7 @@ signatures:
     steps:
       - check: Check permissions and free disk space. Do not restart the tunneler yet.
         command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
+        expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client (Linux package)
       - repair: Free disk space if needed, and restore the tunneler's ownership of the identity files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
@@ -258,10 +259,10 @@ signatures:
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
       - case: a restart has already locked the identity out
-        repair: Issue a new token and enroll under a new file name.
+        repair: Issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - case: a restart has already locked the identity out
+        recipe: recipe-use-identity-token
       - confirm: Before any restart, confirm that the identity file was saved.
         command: sudo ls -l {.file|the full path of the identity file}
         expect: a new modification time.
@@ -409,8 +410,11 @@ signatures:
         repair: Run the client as the user who enrolled it, or grant read access to the key file.
         risky: true
       - case: the key is lost
-        repair: Re-enroll the device with a new token.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+        repair: Create a new token to re-enroll the device.
+        command: ziti edge create enrollment ott {.identity} -d 1440 -o new.jwt
+        risky: true
+      - case: the key is lost
+        recipe: recipe-use-identity-token
         risky: true
 
   - id: client-key-not-created

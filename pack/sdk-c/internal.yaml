@@ -207,12 +207,16 @@ signatures:
     steps:
       - check: Check that the controller's hostname and port are reachable.
         command: '@test-port {.host} {.port}'
+        expect: >-
+          a successful connection. A refusal means that nothing listens there, and a timeout suggests a firewall.
         run-on: the client
         for: [not any-server, connect-fails]
       - repair: Restore DNS or the network path, or start the controller. The client retries automatically.
         for: not any-server
       - check: Read the lines that follow to find the controller or edge router that failed, and test its port.
         command: '@test-port {.host} {.port}'
+        expect: >-
+          a successful connection. A refusal means that nothing listens there, and a timeout suggests a firewall.
         run-on: the client
         for: any-server
       - repair: Restore DNS or the network path, or start that server. The client retries automatically.
@@ -314,6 +318,7 @@ signatures:
     steps:
       - check: List the processes that use the most memory.
         command: ps aux --sort=-rss | head
+        expect: the largest first, with its size in KiB under RSS.
         run-on: the client
       - prevent: If the client's memory use grows steadily, upgrade it.
       - confirm: Confirm that the client logs no more allocation failures.

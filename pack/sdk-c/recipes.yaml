@@ -9,12 +9,19 @@ recipes:
     steps:
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {identity|the identity name} -o new.jwt
-      - do: Add the identity to the running tunneler.
-        command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
-        run-on: '{host|the client}'
-        warning: >-
-          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+      - recipe: recipe-use-identity-token
+        with: {host: '{host}', token: '{token}', newname: '{newname}'}
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
         expect: a `Services` list under the identity.
         run-on: '{host|the client}'
+
+  - id: recipe-use-identity-token
+    title: Enroll a tunneler with a new token
+    purpose: repair
+    steps:
+      - do: Add the identity to the running tunneler. For an SDK application, enroll new.jwt with the ziti CLI instead.
+        command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
+        run-on: '{host|the client}'
+        warning: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.

@@ -166,6 +166,7 @@ signatures:
     steps:
       - check: If the errors last more than a few minutes, check that the controller is reachable.
         command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the affected host
         for: connect-fails
       - repair: If the controller responds and the errors persist, restart the application.
@@ -201,6 +202,7 @@ signatures:
         for: failed-unmarshal
       - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
+        expect: true in the ONLINE column.
         for: router-offline
       - repair: If the errors persist, start the router or restore the network path to it.
     samples:
@@ -273,9 +275,11 @@ signatures:
     steps:
       - check: If the error has `invalid signature`, check the router's clock and controller connection, and fix either.
         command: '@show-clock'
+        expect: the real time, to within a few seconds.
         run-on: the router's host
       - check: Check the router's load and the network path to it.
         command: uptime
+        expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the router's host
         for: not could-not-update
       - repair: If the client does not reconnect, restart the application.
@@ -305,6 +309,7 @@ signatures:
       - check: If the probes of several routers failed together, check the client's own network connection.
       - check: If only the probes of one router keep failing, check its load.
         command: uptime
+        expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the router's host
       - check: Look for a firewall on the path that drops idle connections.
 
@@ -362,6 +367,7 @@ signatures:
     steps:
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If the advisor shows no Dial or Bind permission and the identity should have it, add the missing policy.

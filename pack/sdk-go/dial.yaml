@@ -47,6 +47,7 @@ signatures:
         for: error-dialing
       - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{.service,service-name}"'
+        expect: a row for it if it exists.
       - check: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
         command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
       - repair: >-
@@ -123,9 +124,11 @@ signatures:
         for: session-invalid
       - check: If the error persists, check that the identity and the service have an edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
+        expect: a number above 0 after `Common Routers`.
         for: session-invalid
       - check: Check that the identity has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: [access-denied, no-service-policy]
       - repair: If it should have access, add it to a Dial or Bind policy for the service.
         warning: >-

@@ -77,6 +77,7 @@ signatures:
     steps:
       - check: If the service should still be available, check that it exists and has a terminator.
         command: ziti edge list service terminators {.service}
+        expect: at least one row. Without one, nothing hosts the service.
       - repair: If it has none, restart the hosting application.
         warning: restarting drops all connections through this application.
     samples:
@@ -120,8 +121,10 @@ signatures:
     steps:
       - check: Wait a minute, then check that the service has a terminator.
         command: ziti edge list service terminators {.service}
+        expect: at least one row. Without one, nothing hosts the service.
       - check: If it has none, check the identity's Bind permission and routers, and restore what is missing.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY and `Bind: Y`. An ERROR row says what is missing.'
         for: no-service-policy or no-router-policy or router-offline
     see-also: The router logs the same `connId`.
 
@@ -181,6 +184,7 @@ signatures:
     steps:
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the affected host
       - repair: Restart the application once the controller responds.
         run-on: the affected host
@@ -238,6 +242,7 @@ signatures:
         for: [failed-establish-connection, server-down]
       - check: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}
+        expect: at least one row. Without one, nothing hosts the service.
       - repair: If the error lasts more than a few minutes, restart the hosting application.
         run-on: the affected host
         warning: restarting drops the application's connections.
@@ -268,6 +273,7 @@ signatures:
     steps:
       - check: Check whether the service still requires encryption.
         command: ziti edge list services 'name="{.service,serviceId}" or id="{.service,serviceId}"'
+        expect: true in the ENCRYPTION REQUIRED column if it does.
       - repair: If encryption was turned off on purpose, or no key could be generated, restart the application.
         warning: restarting drops the application's connections.
       - repair: If clients connect through a router's listener, have them use a tunneler or an SDK instead.

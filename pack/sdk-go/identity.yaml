@@ -64,6 +64,7 @@ signatures:
         for: directory
       - check: Decode the token to check its issuer and enrollment method.
         command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
+        expect: the controller's URL in `iss`, and the method in `em`.
         run-on: the host that has the file
 
   - id: go-identity-file-missing

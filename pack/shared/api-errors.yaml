@@ -41,8 +41,10 @@ signatures:
       - case: the controller rejects its password or token
         repair: Correct that credential, or the auth policy that forbids it.
       - case: its certificate has expired or was replaced
-        repair: Create a new token, and enroll the client with it.
+        repair: Create a new enrollment token for the client.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+      - case: its certificate has expired or was replaced
+        recipe: recipe-use-identity-token
     samples:
       match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
 

@@ -10,7 +10,7 @@ installations:
     - {component: tunneler, run-on: "the (?:client|tunneler|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
   local: "(?:the (?:client|device|host|zrok host|sharing host|dialing host|(?:tunneler|application)'s host|host that runs the \\w+|host with the PKI directory)(?: \\(.*\\))?)?"
   # A dial's error travels from the host through the routers and the controller.
-  relayed: '\[r/|reason=|message\[|[cC]ircuit|dial fabric|dial service|\broute\b'
+  relayed: '\[r/|reason=|message\[|\[s/|creat\w+ circuit|circuit failed|connection with terminator|dial fabric|dial service'
   packaged: '(?:systemctl|journalctl) [^;|&]*ziti|/var/lib/(?:private/)?ziti|/opt/openziti|sudo ziti-edge-tunnel |(?:^|&& |sudo )ziti agent '
   types:
     - id: package

@@ -8,16 +8,12 @@ recipes:
     purpose: check
     steps:
       - do: Inspect the certificate of the control port.
-        command: |-
-          openssl s_client -alpn ziti-ctrl -connect {host|the hostname}:{port|the port} </dev/null |
-            openssl x509 -noout -issuer -dates -ext subjectAltName
+        command: '@inspect-control-certificate {host|the hostname} {port|the port}'
         expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
         run-on: '{at|the affected host}'
         if: {text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl'], not-text: [dialing link]}
       - do: Inspect the certificate of the link port.
-        command: |-
-          openssl s_client -alpn ziti-link -connect {host|the hostname}:{port|the port} </dev/null |
-            openssl x509 -noout -issuer -dates -ext subjectAltName
+        command: '@inspect-link-certificate {host|the hostname} {port|the port}'
         expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
         run-on: '{at|the affected host}'
         if: {text: [dialing link]}
@@ -456,10 +452,14 @@ reasons:
         for: tls-fails
         risky: true
       - case: this client's certificate has expired or is from another CA
-        repair: Create a new token, and enroll the client with it.
+        repair: Create a new enrollment token for the client.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         if: {except-for: [controller, router]}
         for: tls-fails
+      - case: this client's certificate has expired or is from another CA
+        recipe: recipe-use-identity-token
+        for: tls-fails
+        if: {except-for: [controller, router]}
       - case: it is valid
         repair: Correct the peer's clock or CA bundle, or the name that the peer dials.
         for: tls-fails
@@ -499,8 +499,12 @@ reasons:
         if: {program: router}
         risky: true
       - case: the client's certificate is no longer valid
-        repair: Create a new token, and re-enroll the client with it.
+        repair: Create a new token to re-enroll the client.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
+        if: {program: client}
+        risky: true
+      - case: the client's certificate is no longer valid
+        recipe: recipe-use-identity-token
         if: {program: client}
         risky: true
       - case: the controller's certificate has expired
@@ -567,6 +571,8 @@ reasons:
     steps:
       - check: Check the certificate's validity period, SANs and extended key usage.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage
+        expect: >-
+          a future notAfter date, the dialed name among the SANs, and server authentication among any key usages.
         run-on: the Mac
         for: tls-fails
       - repair: >-

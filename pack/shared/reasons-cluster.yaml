@@ -114,6 +114,7 @@ reasons:
       - investigate: Look for a more specific error in the preceding line.
       - check: If there is none, test the handshake and read the verification result at the end of the output.
         command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
+        expect: '`Verify return code: 0 (ok)`. Any other code names what is wrong with the chain.'
         run-on: '{.at|the affected host}'
         for: tls-fails
 
@@ -173,6 +174,7 @@ reasons:
     steps:
       - check: Find the controllers that run an older version.
         command: '@cluster list'
+        expect: one version in every row once the upgrade is complete.
         run-on: a controller's host
       - repair: Upgrade the older controllers one at a time to the newest version in the cluster.
         run-on: the hosts with the older version
@@ -195,6 +197,7 @@ reasons:
     steps:
       - check: Check each controller's version.
         command: ziti version
+        expect: the same version on every controller.
         run-on: each controller's host
       - repair: Upgrade the older controllers one at a time to match the newest.
         run-on: the hosts with the older version
@@ -281,9 +284,11 @@ reasons:
     steps:
       - check: Check whether the router exists.
         command: ziti fabric list routers 'limit none'
+        expect: a row for it if it exists.
         for: router-with
       - check: Check whether the entity exists.
         command: ziti edge list {.type|its type, such as services or identities} 'limit none'
+        expect: a row for it if it exists.
         for: not router-with
       - case: it is listed under another name or ID
         repair: Use that one.
@@ -336,6 +341,7 @@ reasons:
     steps:
       - check: If the message keeps appearing, check that all controllers are connected.
         command: '@cluster list'
+        expect: one leader, and every member connected.
         run-on: a controller's host
         warning: do not run `cluster init` on any of them; it bootstraps a new cluster.
       - repair: If the error persists, back up both databases before changing anything.

@@ -28,6 +28,7 @@ reasons:
     steps:
       - check: Check whether the user ID has an account on the host or in the container.
         command: getent passwd {.uid|the numeric user ID of the process}
+        expect: one line. No output means that it does not exist.
       - repair: Run the process as a user that exists there.
 
   - id: config-key-missing

@@ -200,6 +200,7 @@ reasons:
     steps:
       - check: Check that the cluster has a leader and all controllers are connected.
         command: '@cluster list'
+        expect: one leader, and every member connected.
         run-on: a controller's host
         if: {only-for: [controller, router, cli]}
       - investigate: Check the controller's load and its log at that time.
@@ -359,6 +360,7 @@ reasons:
       - investigate: Read the command's output after the exit status or in the preceding line.
       - check: If there is none, check the service's user and capabilities.
         command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
+        expect: the user, which is root if empty, and the capabilities that systemd grants it.
         run-on: '{.at|the affected host}'
 
   - id: json-malformed

@@ -382,7 +382,7 @@ reasons:
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
-      - confirm: Count the process's descriptors now and in a few hours.
+      - confirm: Confirm that the process stays below its limit. Count its descriptors now and in a few hours.
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'
@@ -457,5 +457,7 @@ reasons:
     steps:
       - check: Find the largest packet that gets through, working down from 1472 bytes.
         command: ping -M do -s 1472 {.host}
+        expect: >-
+          replies at 1472 if the path carries full-size packets. The largest size that works, plus 28, is its MTU.
         run-on: '{.at|the affected host}'
       - repair: Configure the application to send smaller datagrams.

@@ -43,8 +43,7 @@ recipes:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
         run-on: the affected host
-        expect: >-
-          "active (running)".
+        expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
       - do: >-
           Search the OpenZiti issues for {function|the first OpenZiti function in the stack trace}, and upgrade if a
           later version has a fix. If there is no issue, open one with the full stack trace.
@@ -758,6 +757,7 @@ recipes:
         warning: if it exits again, read its log. Do not delete or replace its data to make it start.
         impact: stop
         member: '{node}'
+        for: any
       - confirm: After a minute, confirm that the controller has stayed up.
         command: '@status ziti-controller'
         expect: running, with no restart since yours.

@@ -123,6 +123,7 @@ signatures:
         for: original-destination
       - check: Check whether a process has bound the service's port on all addresses.
         command: '@show-port {listen-port}'
+        expect: no row with `0.0.0.0` or `*` as its local address, unless a process has.
         run-on: the tunneler's host
         for: port-in-use
       - repair: If so, bind that process to a specific address.
@@ -222,6 +223,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: any
 
   - id: tunnel-service-withdrawn
     title: Tunneler stopped handling a service

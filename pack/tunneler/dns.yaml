@@ -134,6 +134,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: any
 
   - id: tunnel-dns-not-asked
     title: System resolver is not using the tunneler's DNS server
@@ -273,6 +274,7 @@ signatures:
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
+        for: any
     see-also: >-
       In 1.6.17 and earlier and in 2.0.0 to 2.0.1, `ziti tunnel` ignores this option when configuring the loopback
       interface (openziti/ziti#4137).

@@ -423,4 +423,5 @@ signatures:
     steps:
       - check: If connections fail, check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy or no-router-policy or router-offline

@@ -76,6 +76,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        for: any
       - confirm: Confirm that the rule exists.
         command: sudo iptables -t mangle -S NF-INTERCEPT
         expect: a TPROXY rule for the service's address.
@@ -132,6 +133,7 @@ signatures:
     steps:
       - check: If LAN clients cannot connect through this gateway, check the INPUT chain's policy.
         command: sudo iptables -S INPUT
+        expect: '`-P INPUT ACCEPT`, or a rule that accepts the LAN clients.'
         run-on: the tunneler's host
       - repair: >-
           Set `lanIf` (`--lanIf` for `ziti tunnel tproxy`) to the LAN interface and restart, so that the tunneler

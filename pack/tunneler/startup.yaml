@@ -253,6 +253,7 @@ signatures:
       - repair: Start the tunneler.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
+        for: any
     see-also: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
 
   - id: tunnel-diverter-failed

@@ -66,6 +66,7 @@ signatures:
       - prevent: If the tunneler exits again, upgrade Ziti Desktop Edge and report the crash.
       - confirm: Confirm that the service is running.
         command: Get-Service ziti
+        expect: '`Running`.'
         run-on: the client (PowerShell)
     see-also: After a restart, the tunneler logs `service begins`.
 
@@ -203,6 +204,7 @@ signatures:
         for: ui-running
       - check: Check the service's status.
         command: Get-Service ziti
+        expect: '`Stopped`, or `StopPending` if it is stuck.'
         run-on: the client (PowerShell)
       - repair: If it is stuck in `StopPending`, kill the process; Desktop Edge 1.6.15 and later try this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
@@ -213,6 +215,7 @@ signatures:
         run-on: the client (PowerShell as administrator)
       - confirm: Confirm that the service is running.
         command: Get-Service ziti
+        expect: '`Running`.'
         run-on: the client (PowerShell)
 
   - id: windows-update-not-loaded
@@ -245,6 +248,7 @@ signatures:
     steps:
       - check: Check that the update server is reachable.
         command: Test-NetConnection get.openziti.io -Port 443
+        expect: '`TcpTestSucceeded : True`.'
         run-on: the client (PowerShell)
         for: [not download-url-not or bad-hash, connect-fails]
       - repair: If the update is urgent, install it manually.
@@ -332,6 +336,7 @@ signatures:
         run-on: the client (PowerShell as administrator)
       - confirm: Confirm that the monitor service is running.
         command: Get-Service ziti-monitor
+        expect: '`Running`.'
         run-on: the client (PowerShell)
 
   - id: windows-identity-not-added
@@ -434,6 +439,7 @@ signatures:
     steps:
       - check: Check whether another VPN owns the default route.
         command: Get-NetRoute -DestinationPrefix 0.0.0.0/0
+        expect: only the physical adapter's route, unless a VPN has added its own.
         run-on: the client (PowerShell)
       - repair: If the errors persist and services are slow or unreachable, restart the tunneler to recreate its routes.
         command: Restart-Service ziti

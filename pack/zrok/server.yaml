@@ -156,6 +156,7 @@ signatures:
     steps:
       - check: Confirm that this is the intended network and check for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
+        expect: a row for it if it exists.
       - repair: If it is missing, bootstrap zrok as the user who runs it (use `zrok2` in 2.0 and later).
         command: zrok admin bootstrap {.ctrl|the zrok controller configuration}
         run-on: the zrok controller's host
@@ -220,9 +221,11 @@ signatures:
     steps:
       - check: Look up the endpoint and username that zrok uses, without exposing the password.
         command: grep -nE 'api_endpoint|username' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
+        expect: the management API of the OpenZiti controller, and the name of an administrator.
         run-on: the zrok controller's host
       - check: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
+        expect: a token if the credentials are valid.
         run-on: the zrok controller's host
       - repair: If the login fails, correct the `ziti` section, and restart the zrok controller.
         for: not not-found

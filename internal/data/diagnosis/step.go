@@ -39,6 +39,7 @@ type Step struct {
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 	StartsStopped bool   `json:"-"` // it starts the process on Machine, if that has stopped
+	AppliesRepair bool   `json:"-"` // it only starts or restarts a process, as any repair requires
 	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
 	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows
 	// Whether Do and Summary open with a condition that the reader must test.

@@ -80,6 +80,9 @@ type Outcome struct {
 	whole  *finding.Scope // all clusters together
 }
 
+// Installations returns what the user has said about how the nodes are installed.
+func (o *Outcome) Installations() rules.GivenInstallations { return o.whole.Installations }
+
 // InputOf returns the matches and facts of the cluster in which a diagnosis was found, or else of the first.
 func (o *Outcome) InputOf(id string) *solve.Input {
 	for _, s := range o.scopes {

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/analysis"
 	"zlog/internal/pipeline/decide"
+	"zlog/internal/pipeline/decide/plan"
 	"zlog/rules"
 )
 
@@ -47,7 +48,7 @@ func Run(o *analysis.Outcome, name string) (*diagnosis.Preflight, error) {
 		result.Checks = []diagnosis.Check{checkWithoutJoiner(o)}
 	}
 	for i := range result.Checks {
-		addSteps(&result.Checks[i], o.Rules, joiner)
+		addSteps(&result.Checks[i], o, joiner)
 	}
 	return result, nil
 }
@@ -153,18 +154,19 @@ func checkWithoutJoiner(o *analysis.Outcome) diagnosis.Check {
 	return c.Unknown("preflight-provide-files", "The input has no controller log or configuration.")
 }
 
-// addSteps fills in a check's steps from its recipe.
-func addSteps(c *diagnosis.Check, set *rules.Set, joiner *evidence.Node) {
-	if recipe := set.Recipe(c.Recipe); recipe != nil {
-		values := map[string]string{}
-		if joiner != nil {
-			values["node"] = joiner.Name
-			if !strings.Contains(joiner.Advertise.Value, "$") {
-				values["address"] = joiner.Advertise.Value
-			}
+// addSteps fills in a check's steps from its recipe, and adapts them to the installation.
+func addSteps(c *diagnosis.Check, o *analysis.Outcome, joiner *evidence.Node) {
+	set, values := o.Rules, map[string]string{}
+	if joiner != nil {
+		values["node"] = joiner.Name
+		if !strings.Contains(joiner.Advertise.Value, "$") {
+			values["address"] = joiner.Advertise.Value
 		}
+	}
+	if recipe := set.Recipe(c.Recipe); recipe != nil {
 		c.Steps = set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, rules.LineContext{})
 	}
+	c.Steps = plan.ForCluster(set, c.Steps, o.Result.Nodes, values["node"], o.Installations())
 	var text []string
 	for _, step := range c.Steps {
 		text = append(text, step.Instruction())

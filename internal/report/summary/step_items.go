@@ -33,15 +33,25 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 	return items
 }
 
-// Assumption returns the line that follows steps with commands for an assumed installation, or "".
+// Assumption returns the note that follows some steps, about what their commands assume of the installation, or "".
 func Assumption(steps []diagnosis.Step) string {
-	for _, s := range steps {
-		isReference := strings.HasPrefix(s.Command, "zlog rules show ") // it has replaced the command
-		if s.AssumesPackage && !isReference {
-			return "Commands assume the Linux package. Use --installation TYPE to change that."
-		}
+	var notes []string
+	if slices.ContainsFunc(steps, assumesPackage) {
+		notes = append(notes, "Commands assume the Linux package. Use --installation TYPE to change that.")
 	}
-	return ""
+	if slices.ContainsFunc(steps, entersNamespace) {
+		notes = append(notes, "nsenter reaches the agent's socket, which a 1.x package keeps in a private /tmp.")
+	}
+	return strings.Join(notes, " ")
+}
+
+func assumesPackage(s diagnosis.Step) bool {
+	isReference := strings.HasPrefix(s.Command, "zlog rules show ") // it has replaced the command
+	return s.AssumesPackage && !isReference
+}
+
+func entersNamespace(s diagnosis.Step) bool {
+	return strings.Contains(s.Command, "nsenter ") && strings.Contains(s.Command, "ziti agent ")
 }
 
 func stepItem(s diagnosis.Step) Item {

@@ -34,3 +34,13 @@ func TestStepItems_LetterAlternatives(t *testing.T) {
 		t.Errorf("got%s\nwant%s", &got, want)
 	}
 }
+
+func TestAssumption_ExplainsNsenterOnce(t *testing.T) {
+	entered, direct := diagnosis.Step{Command: "sudo nsenter -m ziti agent list"}, diagnosis.Step{Command: "ziti agent list"}
+	if got := Assumption([]diagnosis.Step{entered, entered}); strings.Count(got, "private /tmp") != 1 {
+		t.Errorf("got %q, want one explanation", got)
+	}
+	if got := Assumption([]diagnosis.Step{direct}); got != "" {
+		t.Errorf("got %q, want no note", got)
+	}
+}

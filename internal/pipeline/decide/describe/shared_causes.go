@@ -34,6 +34,9 @@ var tests = map[rules.SharedCause]test{
 	rules.Restarted:        {nil, question.followsNoStart},
 	rules.ClockWrong:       {question.isMisdated, question.isRejectedByOthers},
 	rules.Loopback:         {question.dialsLoopback, always},
+	rules.Intercepted:      {nil, question.hasNoIntercept},
+	rules.OwnRouterDown:    {nil, question.doOthersKeepRouters},
+	rules.AddressWrong:     {nil, question.hasKeptAddress},
 	rules.ServerDown:       {nil, question.isServerUp},
 	rules.OthersSucceed:    {question.doOtherHostsSucceed, always},
 	rules.RouterOffline:    {nil, question.areRoutersOnline},
@@ -90,20 +93,48 @@ func (q question) isListedAsRunning(name string) bool {
 	return st != nil && st.HasLog && st.State == diagnosis.MemberRunning
 }
 
-// isHostDown reports whether the log of each host ends with a shutdown.
+// isHostDown reports whether the log of each host ends with a shutdown that can explain the failures.
 func (q question) isHostDown() bool {
 	return q.holdsForEachHost(func(name string) bool {
-		return !q.isListedAsRunning(name) && q.Scope.History.PeriodsOf(name).Last().State == diagnosis.MemberStopped
+		return q.hasShutDown(name) && !q.isListedAsRunning(name) && !q.ranUntilAllStopped(name)
 	})
 }
 
-// isHostRunning reports whether each host logged until the last failure, and did not exit afterward.
+func (q question) hasShutDown(name string) bool {
+	return q.Scope.History.PeriodsOf(name).Last().State == diagnosis.MemberStopped
+}
+
+// isHostRunning reports whether the failures occurred while each host was running.
 func (q question) isHostRunning() bool {
 	return !q.Last.IsZero() && q.holdsForEachHost(func(name string) bool {
-		periods := q.Scope.History.PeriodsOf(name)
-		loggedOn := periods.At(q.Last.Add(-event.Nearby)).IsProven() && q.Last.Sub(q.From.Time) > event.Nearby
-		return loggedOn && periods.Last().State == diagnosis.MemberRunning || q.isListedAsRunning(name)
+		return q.isListedAsRunning(name) || q.keptLogging(name) || q.ranUntilAllStopped(name)
 	})
+}
+
+// keptLogging reports whether a host logged no exit, and logged until the last failure or long into a single outage.
+func (q question) keptLogging(name string) bool {
+	periods, lasted := q.Scope.History.PeriodsOf(name), q.Last.Sub(q.From.Time)
+	if periods.Last().State != diagnosis.MemberRunning || lasted <= event.Nearby {
+		return false
+	}
+	if periods.At(q.Last.Add(-event.Nearby)).IsProven() {
+		return true
+	}
+	return lasted > event.Related && q.ranFromOnset(name, q.From.Add(event.Related))
+}
+
+// ranUntilAllStopped reports whether a host ran during the failures, and then shut down, as did their observers.
+func (q question) ranUntilAllStopped(name string) bool {
+	if slices.Contains(q.Nodes, name) || len(q.Nodes) == 0 {
+		return false
+	}
+	return q.hasShutDown(name) && generic.Every(q.Nodes, q.hasShutDown) && q.ranFromOnset(name, q.Last.Time)
+}
+
+// ranFromOnset reports whether there is a single outage, and one process ran on a host from its start until a time.
+func (q question) ranFromOnset(name string, until time.Time) bool {
+	h := q.Scope.History
+	return len(q.Occurrences) <= 1 && h.NextStart(name, q.From.Time).IsZero() && h.PeriodsOf(name).At(until).IsProven()
 }
 
 // followsNoStart reports whether the failures went on for longer than a restart disturbs, and no node started then.
@@ -125,17 +156,6 @@ func (q question) isRejectedByOthers() bool {
 		}
 	}
 	return len(observers) > 1
-}
-
-// dialsLoopback reports whether the failing connections lead to a loopback address.
-func (q question) dialsLoopback() bool {
-	var host string
-	if q.Incident != nil && q.Incident.Fault != nil {
-		host, _ = failingAddress(q.Scope.Rules, q.Incident.Fault.Edges)
-	} else if len(q.Lines) > 0 {
-		host, _ = q.Scope.Rules.AddressIn(q.LastLine().Text)
-	}
-	return inventory.IsLoopback(host)
 }
 
 // isServerUp reports whether the fault is the host's own, or the server accepted other dials. A server that refuses

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"zlog/internal/base/logic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -31,6 +32,16 @@ func TestSharedCauses(t *testing.T) {
 		return backend + "dial@" + host + " 8.5 at=host went=ok service=s2 server=b1:80; up@" + host + " 20"
 	}
 	const refused = "failed 0 | connection refused"
+	intercept := func(address, host string) logic.Truth {
+		return shows(rules.Intercepted, "failed 1 port=80 peer="+host+"; dial-name 0 service=s1 addresses="+address, fault("gone", "c2"))
+	}
+	const edge = " connection-type=" + string(diagnosis.EdgeRouter) + " remote=r1 state="
+	const sharedRouter = "failed@t1 5 10 5; dial-name@t1 0" + edge + "up; dial-name@t2 0" + edge + "up;"
+	const linkLost = "failed 25 30 5; up@r1 0 30 5; dial-name@r1 25 connection-type=link state=down remote=c1;"
+	const controlLost = "dial-name@r1 25 state=down remote=c2 connection-type=" + string(diagnosis.ControlChannel)
+	address := func(log string) logic.Truth {
+		return shows(rules.AddressWrong, log, fault("gone", "r1"), func(c *finding.Linked) { c.Incident.Fault.Others = entities("c1") })
+	}
 	check(t, []row{
 		{"the incident is over", shows(rules.Resolved, "failed 0", resolved), yes},
 		{"it is not", shows(rules.Resolved, "failed 0"), no},
@@ -41,6 +52,9 @@ func TestSharedCauses(t *testing.T) {
 		{"it logs until the last failure", shows(rules.Stopped, peer+"up@c2 10"), no},
 		{"it crashes afterward", shows(rules.Stopped, peer+"up@c2 10; panicked@c2 11"), open},
 		{"its log ends earlier", shows(rules.Stopped, peer+"up@c2 4"), open},
+		{"it logs for ten minutes of a longer outage", shows(rules.Stopped, "failed 5 30 5; started@c2 0 id=c2; up@c2 16"), no},
+		{"it shuts down afterward", shows(rules.Stopped, peer+"stopping@c2 11; stopped@c2 11"), yes},
+		{"so does the observer", shows(rules.Stopped, peer+"stopping@c2 11; stopped@c2 11; stopping 11; stopped 11"), no},
 		{"the step has no host", sharedCauses(linked("failed 0"))(rules.Stopped, nil), open},
 
 		{"over ten minutes without a start", shows(rules.Restarted, "failed 0 11 11"), no},
@@ -54,6 +68,18 @@ func TestSharedCauses(t *testing.T) {
 		{"a loopback address", shows(rules.Loopback, "failed 0 | tcp localhost:80", incident()), yes},
 		{"that of the fault's connections", shows(rules.Loopback, "failed 0 peer=localhost port=80", fault("gone", "c1")), yes},
 		{"another address", shows(rules.Loopback, "failed 0 | tcp b1:80"), no},
+
+		{"a wildcard covers the name", intercept("*.corp", "ctrl.corp"), open},
+		{"a block covers the address", intercept("10.0.0.0/8", "10.1.1.1"), open},
+		{"the intercept is for another domain", intercept("*.corp", "ctrl.megacorp"), no},
+
+		{"another tunneler keeps the router", shows(rules.OwnRouterDown, sharedRouter+"up@t2 10"), no},
+		{"it loses the router too", shows(rules.OwnRouterDown, sharedRouter+"up@t2 10; dial-name@t2 6"+edge+"down"), open},
+		{"its log ends too soon", shows(rules.OwnRouterDown, sharedRouter+"up@t2 6"), open},
+
+		{"a running router loses only a link", address(linkLost), no},
+		{"and its control channel", address(linkLost + controlLost), open},
+		{"it never had the link", address("failed 25 30 5; up@r1 0 30 5"), open},
 
 		{"the server accepts another host", shows(rules.OthersSucceed, "failed 0"+accepts("t2"), incident()), yes},
 		{"only the failing one", shows(rules.OthersSucceed, "failed 0"+accepts("t1"), incident()), no},

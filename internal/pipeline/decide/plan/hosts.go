@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"slices"
 
 	"zlog/internal/base/textutil"
@@ -11,16 +10,11 @@ import (
 
 // nameHosts names the hosts of each step as well as the logs allow.
 func (d *draft) nameHosts() {
-	places := map[string]bool{}
-	for _, st := range d.Remediation {
-		if place := st.RunOn.Place; place != "" {
-			places[cmp.Or(string(d.set.RunOnKind(place)), place)] = true
-		}
-	}
+	kinds := d.kindsOfPlaces()
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
 		on := st.RunOn
-		if d.meansOwnNodes(on.Place, len(places) > 1) {
+		if d.meansOwnNodes(on.Place, kinds) {
 			on.Place, on.Hosts = listNames(d.Nodes), slices.Clone(d.Nodes)
 		}
 		if transportAddress().MatchString(on.Place) {
@@ -30,11 +24,22 @@ func (d *draft) nameHosts() {
 	}
 }
 
+// kindsOfPlaces returns the kinds of component on which the steps are run, with "" for any other place.
+func (d *draft) kindsOfPlaces() map[diagnosis.Kind]bool {
+	kinds := map[diagnosis.Kind]bool{}
+	for _, st := range d.Remediation {
+		if place := st.RunOn.Place; place != "" {
+			kinds[d.set.RunOnKind(place)] = true
+		}
+	}
+	return kinds
+}
+
 // transportAddress matches the address that stands for a node without a log, such as tls:ctrl3:6262.
 var transportAddress = textutil.LazyRegexp(`^[a-z]+:\S+:\d+$`)
 
 // meansOwnNodes reports whether a place, such as "the router's host", stands for the nodes of the finding.
-func (d *draft) meansOwnNodes(place string, hasOtherPlaces bool) bool {
+func (d *draft) meansOwnNodes(place string, kinds map[diagnosis.Kind]bool) bool {
 	if d.set.MeansAffectedNode(place) {
 		return len(d.Nodes) > 0
 	}
@@ -45,10 +50,23 @@ func (d *draft) meansOwnNodes(place string, hasOtherPlaces bool) bool {
 		return true
 	}
 	kind := d.set.RunOnKind(place)
-	if kind == "" || hasOtherPlaces { // the reader needs the roles to tell the places apart
+	i := slices.IndexFunc(d.nodes, func(n diagnosis.Node) bool { return n.Name == d.Nodes[0] && n.Kind == kind })
+	if kind == "" || i < 0 {
 		return false
 	}
-	return slices.ContainsFunc(d.nodes, func(n diagnosis.Node) bool { return n.Name == d.Nodes[0] && n.Kind == kind })
+	if kind == diagnosis.Router && d.relaysError() { // the step may be for another router on the path
+		return false
+	}
+	if d.nodes[i].Nameless { // the reader needs the role to tell the places apart
+		return len(kinds) == 1
+	}
+	return kind != diagnosis.Tunneler || !kinds[""] // the node may be the tunneler at the other end of the dial
+}
+
+// relaysError reports whether the finding's node may only have passed its error on. A pasted message has no finding.
+func (d *draft) relaysError() bool {
+	c := d.Finding
+	return c != nil && len(c.Lines) > 0 && d.set.IsRelayed(c.Signature, c.LastLine().Text)
 }
 
 // withoutFileName keeps the name of a log file from being presented as that of a host.

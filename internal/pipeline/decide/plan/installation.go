@@ -31,6 +31,27 @@ func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter
 // ForInstallation adapts steps that are about no particular node. The installation may be unknown.
 func ForInstallation(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
 	steps = newStepAdapter(set, rules.GivenInstallations{All: in}).adaptSteps(steps, nil)
+	return finishFor(set, steps, in)
+}
+
+// ForCluster adapts steps for the controllers among some nodes. about is the one that the steps call the affected host.
+func ForCluster(
+	set *rules.Set, steps []diagnosis.Step, nodes []diagnosis.Node, about string, given rules.GivenInstallations,
+) []diagnosis.Step {
+	given.All.Clustered = true
+	a := newStepAdapter(set, given)
+	a.nodes = nodes
+	for _, n := range nodes {
+		if in, err := a.detector.ByID(n.Installation); err == nil {
+			in.Clustered = true
+			a.installations[n.Name] = in
+		}
+	}
+	return finishFor(set, a.adaptSteps(steps, []string{about}), given.All)
+}
+
+// finishFor completes the adapted steps of a plan that belongs to no finding.
+func finishFor(set *rules.Set, steps []diagnosis.Step, in rules.DetectedInstallation) []diagnosis.Step {
 	set.SeparateHostVariables(steps)
 	for i := range steps {
 		steps[i].Command = rules.ReplaceZlogArguments(rules.SimplifyZlogCalls(steps[i].Command),

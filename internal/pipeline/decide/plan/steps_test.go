@@ -88,7 +88,8 @@ func TestNameHosts(t *testing.T) {
 		{"a role that the node has", host(one, "the controller"), "c1"},
 		{"a role that it does not have", host("failed@r1 0; up 0", "the controller"), "the controller"},
 		{"a role that several have", host(two, "the controller"), "the controller"},
-		{"a role among other hosts", host(one, "the controller", "the proxy"), "the controller"},
+		{"a role among other hosts", host(one, "the controller", "the proxy"), "c1"},
+		{"unless the node has no name", host("failed 0", "the controller", "the proxy"), "the controller"},
 	})
 }
 
