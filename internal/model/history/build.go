@@ -49,6 +49,9 @@ func BuildWith(c *intake.Collector, in Input) *History {
 	hist.Coverage.Interleaved = b.logs.Interleaved
 	hist.Since = b.logs.Since
 	hist.Plan = b.logs.Plan
+	for _, part := range hist.parts {
+		part.Plan = hist.Plan
+	}
 	return hist
 }
 

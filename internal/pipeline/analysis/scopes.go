@@ -52,7 +52,7 @@ func (sess *Session) newScope(
 ) *finding.Scope {
 	v.Nodes = sess.analyzer.assumeVersion(v.Nodes)
 	distinct := slices.DeleteFunc(slices.Clone(sources), func(s diagnosis.Source) bool {
-		return s.Repeats != "" && h.Plan != nil && h.Plan.IsRepeat(s.Name)
+		return s.Repeats != "" && h.Plan.IsRepeat(s.Name)
 	})
 	s := &finding.Scope{
 		Installations: sess.analyzer.Installations,
