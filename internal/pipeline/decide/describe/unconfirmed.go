@@ -44,6 +44,8 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 		return nil
 	case c.Unconfirmed && d.Past():
 		return &uncertainty{after: " (may have been harmless)"}
+	case c.Unconfirmed && isAboutLifecycle(c): // an exit does not pass, but it can be intended
+		return &uncertainty{after: " (may be part of a restart)", check: "Check whether the process is running now."}
 	case c.Unconfirmed:
 		return &uncertainty{after: " (may be temporary)", check: "Confirm that the error still appears in the log."}
 	}
@@ -96,4 +98,13 @@ func endsInExit(c *finding.Linked) bool {
 		run := node.LifetimeAt(m.At)
 		return run != nil && run.CrashLine() != nil && run.CrashLine().At.Sub(m.LastAt) <= event.Nearby
 	})
+}
+
+// isAboutLifecycle reports whether the lines of c say that a process failed to start, to keep running or to stop.
+func isAboutLifecycle(c *finding.Linked) bool {
+	sig := c.Signature
+	if sig == nil || c.Scope.Rules.LayerOf(sig) != rules.ProcessLayer {
+		return false
+	}
+	return sig.Operation != "" || sig.IsHarmlessAfterRestart()
 }
