@@ -93,9 +93,8 @@ func TestCrash_ErrorEndsTheLogOfOneOfTwoClusters(t *testing.T) {
 	t.Parallel()
 	_, first := readLog(t, "testdata/logs/quorum-loss/ctrl1.log")
 	_, second := readLog(t, "testdata/logs/failover/ctrl1.log")
-	dir := t.TempDir()
-	a := putFile(t, dir+"/a/ctrl1.log", string(first)+"Error: the spool is jammed\n")
-	b := putFile(t, dir+"/b/ctrl1.log", string(second))
+	a := putFile(t, t.TempDir()+"/ctrl1.log", string(first)+"Error: the spool is jammed\n")
+	b := putFile(t, t.TempDir()+"/ctrl1.log", string(second))
 	if r := diagnoseJSON(t, "", a, b); len(r.Clusters) != 2 {
 		t.Errorf("%d clusters: %s", len(r.Clusters), describeDecision(r))
 	}
