@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
 	"zlog/rules"
 )
 
@@ -14,7 +15,7 @@ import (
 // caller's clock.
 const maxLag = 5 * time.Second
 
-// maxLagEffect is the age, in log time, beyond which a finding cannot be due to a few missing seconds of one log.
+// maxLagEffect is the age, in log time, beyond which failures cannot be due to a few missing seconds of one log.
 const maxLagEffect = 3 * time.Minute
 
 // laggingSince returns where the log of the node that is furthest behind ends, or the zero time if all end together.
@@ -71,8 +72,9 @@ func (l *Ledger) mayBeDisproved(d *diagnosis.Diagnosis) bool {
 	if l.laggingSince.IsZero() || !d.Alarming() || d.Layer == string(rules.ProcessLayer) {
 		return false
 	}
-	if l.logTime.Sub(d.From.Time) > maxLagEffect {
-		return false
+	if age := l.logTime.Sub(d.From.Time); age > maxLagEffect {
+		// Without a recent failure, only the log that is ahead says that d has lasted. The others may have its end.
+		return d.Status == diagnosis.Ongoing && l.logTime.Sub(d.Last.Time) > event.Nearby && age <= event.Related
 	}
 	return d.Status == diagnosis.Ongoing || !d.Last.Before(l.laggingSince)
 }

@@ -13,6 +13,8 @@ func TestLedger_WaitsForLaggingLog(t *testing.T) {
 	d.From.Time = at(0)
 	crash, old, symptom, lasting := d, d, d, d
 	lasting.From.Time = at(-300)
+	aged := lasting
+	aged.Last.Time = at(-150)
 	crash.Layer = "process"
 	old.Status, old.Last.Time = diagnosis.Resolved, at(1)
 	symptom.ID, symptom.Role, symptom.ExplainedBy = "b", diagnosis.Consequence, "a"
@@ -23,6 +25,7 @@ func TestLedger_WaitsForLaggingLog(t *testing.T) {
 		"the late lines disprove it": {[][]diagnosis.Diagnosis{{d}, {d}, nil, nil}, ""},
 		"the log stays quiet":        {[][]diagnosis.Diagnosis{{d, symptom}, {d, symptom}, {d, symptom}}, "6s open a"},
 		"it has lasted for minutes":  {[][]diagnosis.Diagnosis{{lasting}}, "0s open a"},
+		"only another log aged it":   {[][]diagnosis.Diagnosis{{aged}, {aged}, nil}, ""},
 		"a crash":                    {[][]diagnosis.Diagnosis{{crash}}, "0s open a"},
 		"every log has passed it":    {[][]diagnosis.Diagnosis{{old}}, "0s open a, 0s resolved a"},
 		"the late lines restore it":  {[][]diagnosis.Diagnosis{{crash}, nil, nil, {crash}}, "0s open a"},

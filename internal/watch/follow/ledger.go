@@ -78,6 +78,7 @@ type Incident struct {
 	Affected []string `json:"affected,omitempty"`
 
 	partOf       *Incident // the open incident that reports its failures; see noteParts
+	reported     []string  // the changes that its updates have described
 	missingSince time.Time
 	logTimeAtEnd time.Time // how far the newest log had got when the incident was resolved
 }
@@ -112,7 +113,8 @@ func (l *Ledger) Observe(
 			if x = l.reopen(x, d, isExplained, why != ""); x != nil {
 				events = append(events, x.event(Open, "", d))
 			}
-		} else if changes := x.describeChanges(d); changes != "" {
+		} else if changes := x.describeChanges(d); x.isNews(changes, d) {
+			textutil.AppendUnique(&x.reported, changes)
 			events = append(events, x.event(Update, changes, d))
 			x.update(d)
 		}
@@ -166,7 +168,7 @@ func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver
 	case d.Role == diagnosis.Transient && !x.hasRecurred(d):
 		isNews = false
 	}
-	x.Affected, x.CountDigits = nil, 0
+	x.Affected, x.reported, x.CountDigits = nil, nil, 0
 	x.update(d)
 	x.Newest.Time = later(x.Newest.Time, newest)
 	if !isNews {
@@ -375,6 +377,18 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")
+}
+
+// isNews reports whether some changes are worth an update. Two rules that share a headline can take turns to lead an
+// outage with every retry.
+func (inc *Incident) isNews(changes string, d *diagnosis.Diagnosis) bool {
+	if changes == "" {
+		return false
+	}
+	if d.Severity != inc.Last.Severity || cmp.Or(d.Headline, d.Title) != cmp.Or(inc.Last.Headline, inc.Last.Title) {
+		return true
+	}
+	return !slices.Contains(inc.reported, changes)
 }
 
 // affected returns the sorted names of the nodes and services that a finding is about.

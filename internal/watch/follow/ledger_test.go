@@ -299,3 +299,15 @@ func TestLedger_MoreSevereProblemIsOpened(t *testing.T) {
 		}
 	}
 }
+
+func TestLedger_RulesThatTakeTurnsAreNoNews(t *testing.T) {
+	for headline, want := range map[string]int{"The certificate has expired": 2, "The port is closed": 19} {
+		a, b := diagnosisAt("a", 1), diagnosisAt("b", 1)
+		a.Place, a.Headline = []string{"ctrl1"}, "The certificate has expired"
+		b.Place, b.Headline = a.Place, headline
+		events := replay(NewLedger(), slices.Repeat([][]diagnosis.Diagnosis{{a}, {b}}, 10)...)
+		if strings.Count(events, Update) != want {
+			t.Errorf("%s: got %s, want %d updates", headline, events, want)
+		}
+	}
+}
