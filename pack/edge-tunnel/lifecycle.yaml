@@ -200,7 +200,7 @@ signatures:
     operation: resolve DNS names
     texts:
       - registered DNS entry %s -> %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.17
-      - found record[%s] for query[%s:%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
+      - {text: 'found record[%s] for query[%s:%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
     capture: [name, address]
     meaning: >-
       The name has an intercept address. A logged query also shows that local DNS reaches the tunneler, so any failure

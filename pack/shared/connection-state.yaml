@@ -30,23 +30,25 @@ signatures:
         - '{"level":"info","msg":"starting connection attempts","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: connection-edge-router
-    title: The tunneler's connection to an edge router closed
+    title: The tunneler's connection to an edge router opened or closed
     category: dial
     severity: info
     effect: dial-name
     when:
       - {msg: {prefix: '{quote:edge-disconnected}'}, hint: on_ziti_event}
+      - {msg: {prefix: '{quote:edge-router-up}'}, hint: on_ziti_event}
       - {msg: {prefix: '{quote:edge-removed}'}, hint: on_ziti_event}
     capture:
       connection-type: {text: edge-router}
-      state: [{field: msg, regex: ' removed$', text: removed}, {text: down}]
+      state: [{field: msg, regex: ' removed$', text: removed}, {field: msg, regex: ' connected$', text: up}, {text: down}]
       remote: {field: msg, regex: '\] router (.+) \w+$'}
     harmless-note: This is expected when a router restarts.
-    meaning: The tunneler is no longer connected to this edge router.
+    meaning: The tunneler can dial and host services through this edge router only while they are connected.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a disconnected'
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a removed'
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a connected'
       no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example']
 
   - id: connection-hosting-started

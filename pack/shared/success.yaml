@@ -226,7 +226,7 @@ signatures:
     operation: connect to an edge router
     texts:
       - {text: 'connected. EdgeRouter version: %s', level: info, quote: edge-connected} # ziti-sdk-c/library/channel.c
-      - ztx[%s] router %s connected # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
+      - {text: 'ztx[%s] router %s connected', quote: edge-router-up} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture:
       channel: {field: msg, regex: '\bch\[(\d+)\]'}
       router: router

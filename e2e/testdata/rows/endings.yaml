@@ -166,7 +166,7 @@ attempts-stopped:
   logs:
     ctrl1: [07:00 controller-starts ctrl1, 09:00..09:10/20s circuit-fails wiki, 09:30 controller-runs]
   with: [dial-nobody-hosts over 09:00-09:10 (asks for a log)]
-  without: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+  without: [dial-nobody-hosts unknown 09:00- (asks for a log)]
 
 # Two tunnelers retry a controller every 15 seconds until 09:30. Their slower retries of a router are not yet overdue.
 attempts-stopped/cause:
@@ -238,7 +238,7 @@ works-again/dead-connection:
       - 09:06:12 edge-back er1
       - 09:10 tunneler-runs
   with: [client-dial-unanswered over 09:00-09:06:12]
-  without: [client-dial-unanswered ongoing 09:00-]
+  without: [client-dial-unanswered unknown 09:00-]
 
 # The router is back, but the hosting tunneler is still backing off, so the service has no terminator.
 still-failing/host-backs-off:
@@ -286,3 +286,16 @@ still-failing/user-pauses:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:06/40s no-terminator wiki, 09:15 tunneler-runs]
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
   without: [dial-nobody-hosts unknown 09:00- (asks for a log)]
+
+# A client's dials fail every ten seconds, and then not for five minutes.
+attempts-paused:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:06/10s no-terminator wiki, 09:11 tunneler-runs]
+  with: [dial-nobody-hosts unknown 09:00- (asks for a log)]
+  without: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
+
+attempts-paused/retries:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00..09:20/10s api-fails -111(connection_refused), 09:27 tunneler-runs]
+  with: [client-controller-unreachable unknown 09:00-]
+  without: [client-controller-unreachable ongoing 09:00-]

@@ -6,6 +6,7 @@ fatal: '{"level":"fatal","msg":"cannot sweep the spool"}'
 # Cluster members
 peer-connected: '{"level":"info","msg":"peer connected","peerAddr":"tls:$1.test:6262","peerId":"$1"}'
 peer-fails: '{"level":"error","msg":"failed to heartbeat to","peer":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
+peer-dial-fails: '{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: i/o timeout"}'
 elected: '{"level":"info","msg":"entering leader state"}'
 leaderless: '{"level":"warning","msg":"cluster running without leader for longer than configured threshold","timeSinceLeader":"60s"}'
 other-cluster: '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:$1.test:6262: local cluster id aaaa1111 doesn''t match peer cluster id bbbb2222)"}'
@@ -63,6 +64,7 @@ link-fails: '{"level":"error","msg":"error dialing link","key":"default->tls:$1-
 link-error: '{"level":"error","msg":"error dialing link","key":"default->tls:$1->default","linkId":"l$1","error":"error dialing link [l/l$1] ($2)"}'
 link-misdirected: '{"level":"error","msg":"router id mismatch on incoming link dial, dropping link connection","routerId":"$1","dialedRouterId":"$2"}'
 link-unverified: '{"level":"error","msg":"unable to verify link l1, no controller available"}'
+link-silent: '{"level":"warning","msg":"heartbeat not received in time, link may be unhealthy","channelId":"ch{l/l1}"}'
 link-back: '{"level":"info","msg":"link registered","dest":"$1","newLinkId":"l$1","newLinkIteration":"$N"}'
 router-dial-fails: '{"level":"warning","msg":"failed to dial fabric","connId":"$N","error":"$1"}'
 session-rejected: '{"level":"error","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).handleAccept","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","error":"no api session found for token [7c1f], fingerprint: [ab12], subjects [[CN=Qx3k]]"}'
@@ -112,6 +114,13 @@ login-fails: 'WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth er
 login-refused: 'WARN tunnel-cbs:ziti_tunnel_ctrl.c:1056 on_ziti_event() ziti_ctx controller connections failed: failed to authenticate'
 edge-lost: 'WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[$1] -4095(end of file)'
 edge-back: 'INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v1.6.8'
+edge-back-named: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router $1 connected'
+tun-missing: |
+  INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc980ea(HEAD) starting at (2026-11-22T09:00:00.000)
+  ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:1018 run_tunnel() failed to open network interface: open /dev/net/tun failed
+resolver-denied: 'ERROR ziti-edge-tunnel:resolvers.c:523 dns_update_etc_resolv() cannot open /etc/resolv.conf: Permission denied'
+name-registered: 'INFO tunnel-cbs:ziti_dns.c:349 new_ipv4_entry() registered DNS entry $1.ziti -> 100.64.0.3'
+name-resolved: 'INFO tunnel-cbs:ziti_dns.c:566 format_resp() found record[100.64.0.3] for query[1:$1.ziti]'
 edge-fails: 'ERROR ziti-sdk:channel.c:943 on_tls_connect() ch[0] failed to connect to ER[$1] [$2]'
 mfa-awaited: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:717 on_event() ztx[$1.json] is requesting MFA code. Identity needs MFA'
 identity-found: 'INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() loading identity file: $1.json'

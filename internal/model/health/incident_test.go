@@ -57,6 +57,8 @@ func TestIncident_Outcome(t *testing.T) {
 		{"the success line is missing", Incident{Symptoms: []Symptom{awaiting}}, 600, false},
 		{"but a dial succeeded", Incident{Symptoms: []Symptom{awaiting}, Recovered: soon}, 600, true},
 		{"a burst has no pace", Incident{Symptoms: []Symptom{failing(10, 3*time.Second)}}, 10, false},
+		{"unless it may be the end of an outage",
+			Incident{Symptoms: []Symptom{failing(10, 3*time.Second)}, BeginsLogs: true}, 10, true},
 		{"few dials are missed", Incident{Symptoms: []Symptom{dials}}, 9, false},
 		{"many dials are missed", Incident{Symptoms: []Symptom{dials}}, 12, true},
 		{"a successful dial would be logged", Incident{Symptoms: []Symptom{dials}, AwaitsRecovery: true}, 12, false},

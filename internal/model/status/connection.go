@@ -2,6 +2,7 @@ package status
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/data/diagnosis"
@@ -83,11 +84,18 @@ func stateOfSpan(hist *history.History, node string, span *health.Span, since ti
 }
 
 func isSameNode(inv *inventory.Inventory, a, b string) bool {
-	if a == b {
+	if a == b || isHostOf(a, b) || isHostOf(b, a) {
 		return true
 	}
 	return slices.ContainsFunc([]inventory.Kind{inventory.Router, inventory.Controller}, func(k inventory.Kind) bool {
 		e := inv.Find(k, a)
 		return e != nil && (e == inv.Find(k, b) || e.Name == b)
 	})
+}
+
+// isHostOf reports whether a hostname is named after a node, as ctrl1.example.com is. Failures log the hostname, and
+// successes the ID.
+func isHostOf(hostname, node string) bool {
+	label, _, isQualified := strings.Cut(hostname, ".")
+	return isQualified && label == node
 }

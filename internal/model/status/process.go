@@ -54,6 +54,21 @@ func GoodStarts(hist *history.History, node string) (times []time.Time) {
 	return times
 }
 
+// GotPastStartup reports whether the last process of a node works, and is the first since a time to do any work. The
+// others failed as they started, so no further crash is due.
+func GotPastStartup(hist *history.History, node string, since time.Time) bool {
+	n := hist.Node(node)
+	if n == nil || Of(hist, Process{node}, since).Condition != Working {
+		return false
+	}
+	for i, next := range n.Lifetimes[1:] {
+		if l := n.Lifetimes[i]; l.From.After(since) && didWork(n, l, next.From.Add(-1)) {
+			return false
+		}
+	}
+	return true
+}
+
 // ranWell reports whether a process outlived its startup, and logged something that only a working process does.
 func ranWell(hist *history.History, n *nodes.Node, l *process.Lifetime) bool {
 	if l.Failed || l.Loop != nil {
@@ -66,6 +81,11 @@ func ranWell(hist *history.History, n *nodes.Node, l *process.Lifetime) bool {
 	if until.Sub(l.From) < process.AssumeStartedAfter {
 		return false
 	}
+	return didWork(n, l, until)
+}
+
+// didWork reports whether a process logged, by a time, something that only a working process does.
+func didWork(n *nodes.Node, l *process.Lifetime, until time.Time) bool {
 	if n.Kind() == diagnosis.Controller && l.Start != nil && !l.NeverRan {
 		return hasServed(n, l, until)
 	}

@@ -43,6 +43,30 @@ func Of(hist *history.History, s Subject, since time.Time) State {
 	return latest
 }
 
+// A Tally is the states of several subjects.
+type Tally struct {
+	Working, Failing []State
+	Unknown          []Subject
+}
+
+// OfAll is Of for several subjects.
+func OfAll(hist *history.History, subjects []Subject, since time.Time) (t Tally) {
+	for _, s := range subjects {
+		switch state := Of(hist, s, since); state.Condition {
+		case Working:
+			t.Working = append(t.Working, state)
+		case Failing:
+			t.Failing = append(t.Failing, state)
+		default:
+			t.Unknown = append(t.Unknown, s)
+		}
+	}
+	return t
+}
+
+// AllWork reports whether there are subjects, and a line shows each to work.
+func (t Tally) AllWork() bool { return len(t.Working) > 0 && len(t.Failing)+len(t.Unknown) == 0 }
+
 // later returns the state whose line is the more recent.
 func later(a, b State) State {
 	if a.Line == nil || b.Line != nil && b.Line.LastAt.After(a.Line.LastAt) {

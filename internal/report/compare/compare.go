@@ -1,6 +1,7 @@
 // Package compare determines from newer logs what became of the findings in an earlier report. It identifies an
-// incident by its subjects (incident.go), asks package status how those are now (proof.go), and decides its fate with
-// one table (fates.go). It gives no all-clear that a diagnosis of the same logs withholds (verdict.go).
+// incident by its subjects (incident.go), asks package status how those are now (proof.go), and lets package
+// health decide whether it has ended (ending.go), unless one of the reports already says so (fates.go). It gives no
+// all-clear that a diagnosis of the same logs withholds (verdict.go).
 package compare
 
 import (

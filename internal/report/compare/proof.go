@@ -14,26 +14,8 @@ import (
 	"zlog/rules"
 )
 
-// A tally is the states of some subjects of one kind.
-type tally struct {
-	working, failing []status.State
-	unknown          []status.Subject
-}
-
-func (t tally) allWork() bool { return len(t.working) > 0 && len(t.failing)+len(t.unknown) == 0 }
-
-func (in *incident) tally(subjects []status.Subject) (t tally) {
-	for _, s := range subjects {
-		switch state := status.Of(in.current.History, s, in.since); state.Condition {
-		case status.Working:
-			t.working = append(t.working, state)
-		case status.Failing:
-			t.failing = append(t.failing, state)
-		default:
-			t.unknown = append(t.unknown, s)
-		}
-	}
-	return t
+func (in *incident) tally(subjects []status.Subject) status.Tally {
+	return status.OfAll(in.current.History, subjects, in.since)
 }
 
 // weighSubjects sets the state of the incident. It is failing if any subject is, and working if the subjects closest to
@@ -41,39 +23,39 @@ func (in *incident) tally(subjects []status.Subject) (t tally) {
 func (in *incident) weighSubjects() {
 	services, connections := in.tally(in.services()), in.tally(in.connections())
 	processes, members := in.tally(in.processes()), in.tally(in.members())
-	if failing := slices.Concat(processes.failing, members.failing, services.failing); len(failing) > 0 {
+	if failing := slices.Concat(processes.Failing, members.Failing, services.Failing); len(failing) > 0 {
 		in.state = failing[0]
 		return
 	}
-	var proof tally
+	var proof status.Tally
 	switch {
 	case in.outlastsActivity():
 	case in.isAboutUnnamedPeer(): // that the observer works says nothing about its peer
 	case len(in.identity.Members) > 0:
 		proof = members
 		if in.lackedLeader() { // one applied entry proves a leader with a quorum, whichever members form it
-			proof.unknown = slices.DeleteFunc(proof.unknown,
+			proof.Unknown = slices.DeleteFunc(proof.Unknown,
 				func(s status.Subject) bool { return in.current.History.Node(s.(status.Member).Name) == nil })
 		}
-		if processes.allWork() && in.was.Members == nil {
+		if processes.AllWork() && in.was.Members == nil {
 			proof = processes
 		}
 	case len(in.processes()) > 0:
 		proof = processes
 	case len(in.identity.Connections) > 0:
-		if len(connections.failing) > 0 {
-			in.state = connections.failing[0]
+		if len(connections.Failing) > 0 {
+			in.state = connections.Failing[0]
 			return
 		}
 		// The services can also work without a router that is still down, so they prove nothing about one.
-		if proof = in.withoutBackingOff(connections); !proof.allWork() && services.allWork() && !in.blamesRouter() {
+		if proof = in.withoutBackingOff(connections); !proof.AllWork() && services.AllWork() && !in.blamesRouter() {
 			proof = services
 		}
 	default:
 		proof = services
 	}
-	if in.lacking = proof.unknown; proof.allWork() {
-		in.state = proof.working[0]
+	if in.lacking = proof.Unknown; proof.AllWork() {
+		in.state = proof.Working[0]
 	}
 }
 
@@ -110,6 +92,9 @@ func (in *incident) isAboutUnnamedPeer() bool {
 
 // lackedLeader reports whether a node that logged the incident had no leader.
 func (in *incident) lackedLeader() bool {
+	if sig := in.rules.Signature(in.was.ID); sig != nil && raftlog.ShowsNoLeader(&event.Match{Effect: sig.Effect}) {
+		return !in.lacksLogs()
+	}
 	return in.was.Members != nil && slices.ContainsFunc(in.was.Members.Members, func(m diagnosis.Member) bool {
 		return m.Leaderless && slices.Contains(in.nodes, in.nodeNames[m.Name])
 	})
@@ -117,15 +102,15 @@ func (in *incident) lackedLeader() bool {
 
 // withoutBackingOff returns a tally of connections without those of which no line tells, if each node at fault has
 // restored another one. Its other peers may back off for an hour, or their logs may be missing.
-func (in *incident) withoutBackingOff(t tally) tally {
+func (in *incident) withoutBackingOff(t status.Tally) status.Tally {
 	isBack := func(node string) bool {
 		return slices.ContainsFunc(in.connections(), func(s status.Subject) bool {
 			c := s.(status.Connection)
-			return (c.From == node || c.To == node) && !slices.Contains(t.unknown, s)
+			return (c.From == node || c.To == node) && !slices.Contains(t.Unknown, s)
 		})
 	}
 	if len(in.identity.Places) > 0 && generic.Every(in.identity.Places, isBack) {
-		t.unknown = nil
+		t.Unknown = nil
 	}
 	return t
 }

@@ -44,3 +44,20 @@ func (n *network) unrecoveredDial(g *group) (last time.Time) {
 	}
 	return last
 }
+
+// membersReunited returns the last failure of an incident in which controllers briefly failed to reach each other, if
+// all of them have worked since, or else the zero time. A dial to a former address can time out after the reconnect.
+func (n *network) membersReunited(g *group) time.Time {
+	lead := g.Lead()
+	if lead.Layer != rules.RaftLayer || !lead.Of.Retried || lead.Of.ProvisionalAt.IsZero() {
+		return time.Time{}
+	}
+	var members []status.Subject
+	for _, name := range slices.Concat(lead.Observers.Names(), lead.Targets.Names()) {
+		members = append(members, status.Member{Name: name})
+	}
+	if len(lead.Targets) == 0 || !status.OfAll(n.History, members, g.last).AllWork() {
+		return time.Time{}
+	}
+	return g.last
+}
