@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/health"
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -23,7 +24,7 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 	var seen State // by the other members
 	for _, peer := range hist.Nodes {
 		for _, span := range slices.Backward(hist.RaftSpans(peer)) {
-			if span.Peer == m.Name || span.Instance == m.Name || strings.HasSuffix(span.Peer, ":"+m.Name) {
+			if m.isPeerOf(span) {
 				seen = later(seen, stateOfSpan(hist, peer.Name, span, since))
 				break
 			}
@@ -47,6 +48,14 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 		return own
 	}
 	return seen
+}
+
+// isPeerOf reports whether a span is about the member, whose name may be its ID, its address or its hostname.
+func (m Member) isPeerOf(span *health.Span) bool {
+	if span.Peer == m.Name || span.Instance == m.Name {
+		return true
+	}
+	return strings.HasSuffix(span.Peer, ":"+m.Name) || isHostOf(m.Name, span.Peer)
 }
 
 // ownState returns what the log of a member shows after since. Only a leader with a quorum can make it apply an entry.
