@@ -358,6 +358,20 @@ signatures:
       The tunneler could not reach systemd-resolved over D-Bus, so it tries `resolvectl`, `resolvconf` and finally
       editing /etc/resolv.conf. DHCP or NetworkManager may overwrite that edit.
 
+  - id: tunneler-has-no-dns-pool
+    title: Tunneler in run-host mode cannot intercept a hostname
+    category: clients
+    severity: info
+    program: edge-tunnel
+    when: [{msg: 'pool exhausted (0 IPs)'}] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+    harmless-note: This does not affect hosted services.
+    meaning: >-
+      `ziti-edge-tunnel run-host` has no DNS server, so its IP pool is empty whatever the DNS range. It logs this error
+      when a Dial policy gives its identity a service with a hostname. Only `ziti-edge-tunnel run` intercepts services.
+    samples:
+      match: ['(7)[       16.120]   ERROR tunnel-cbs:ziti_dns.c:125 next_ipv4() DNS ip pool exhausted (0 IPs). Try rerunning with larger DNS range.']
+      no-match: ['(7)[       16.120]   ERROR tunnel-cbs:ziti_dns.c:125 next_ipv4() DNS ip pool exhausted (30 IPs). Try rerunning with larger DNS range.']
+
   - id: tunneler-dns-addresses-used-up
     title: Tunneler's DNS IP pool is exhausted
     category: clients
@@ -367,6 +381,7 @@ signatures:
     texts:
       - DNS ip pool exhausted (%s IPs). Try rerunning with larger DNS range. # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
       - no IPs available after scanning entire pool # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
+    unless: [{msg: '(0 IPs)'}] # tunneler-has-no-dns-pool
     capture: [count]
     meaning: Every intercepted hostname needs an address from the pool, so additional names do not resolve.
     resolved-meaning: The pool had no address left, so additional intercepted hostnames did not resolve.
