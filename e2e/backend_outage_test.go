@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -87,5 +88,19 @@ func TestBackendOutage_NamesTheNextSuccess(t *testing.T) {
 	_, out, _ := runZlog(t, hostFormats[0].log("a ar ar ar ar a a"))
 	if !strings.Contains(unwrap(out), "until the next request, which succeeded at 2 Apr 11:40:00") {
 		t.Errorf("want the latest possible end:\n%s", out)
+	}
+}
+
+func TestBackend_PortComesFromTheArrival(t *testing.T) {
+	t.Parallel()
+	var log string
+	for i := range 8 {
+		dial := "hosted_service[wiki] client[anna] client_src_addr[tcp:100.64.0.1:" + strconv.Itoa(4000+i) + "]"
+		log += cLine(secondsAfterEight(10*i), "INFO", dial+" dst_addr[tcp:wiki.test:8080]: incoming connection") +
+			cLine(secondsAfterEight(10*i+3), "ERROR", dial+": connect to wiki.test:5432 failed: host is unreachable")
+	}
+	r := diagnoseFiles(t, dialLogs{"host.log": workingNetwork()["host.log"] + log})
+	if len(r.Diagnoses) == 0 || !strings.Contains(r.Diagnoses[0].Summary, "wiki.test:8080") {
+		t.Errorf("the summary must name port 8080: %+v", r.Diagnoses)
 	}
 }

@@ -66,7 +66,11 @@ signatures:
     severity: info
     effect: dial
     when: [{msg: '{quote:connection-given-up}'}]
-    capture: {at: {text: client}, went: {text: failed}, why: {text: unsure unanswered}}
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {text: unsure unanswered}
+      socket: {field: msg, regex: 'client=tcp:(\S+)'} # the host logs it as the dial arrives
     harmless-note: One is expected after sleep or a network change.
     meaning: The line does not name the service.
     samples:
@@ -371,6 +375,7 @@ signatures:
       went: {text: ok}
       service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
       client: {field: msg, regex: ' client\[(.*?)\]'}
+      socket: {field: msg, regex: 'client_src_addr\[tcp:(.*?)\]'}
       server: {field: msg, regex: 'dst_addr\[(?:\w+:)?(.*?)\]: incoming'}
     harmless-note: This is a routine message.
     meaning: The tunneler will now connect to the backend server.

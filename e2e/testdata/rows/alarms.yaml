@@ -117,6 +117,13 @@ service-stays-down:
   with: [dial-nobody-hosts ongoing 09:00- (asks for a log)]
   without: [client-dial-no-terminators ongoing 09:00-]
 
+dials-hang-at-host:
+  logs:
+    anna: [07:00 tunneler-starts anna er1, 09:00:40..09:02/10s dial-abandoned-from 4001]
+    gw1: [07:00 tunneler-starts gw1 er1, 07:00:01 hosts wiki, 09:00..09:02/10s dial-arrives-from wiki 4001]
+  with: [dial-server-silent unknown 09:00:40-]
+  without: [client-dial-unanswered unknown 09:00:40-]
+
 # A wait of less than an hour is routine, unless the host's service fails meanwhile.
 hosted-service-fails:
   logs:

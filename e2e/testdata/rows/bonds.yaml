@@ -147,6 +147,16 @@ later-defect:
   with: [certificate-hostname-mismatch ongoing 09:40-, cert-remote-expired over 09:00-09:39]
   without: [certificate-hostname-mismatch ongoing 09:00-, '> cert-remote-expired ongoing 09:00-']
 
+later-backend-error:
+  logs:
+    gw1:
+      - 07:00 tunneler-starts gw1 er1
+      - 09:00..09:10/20s backend-fails wiki connection_refused
+      - 09:10:20..09:20/10s dial-arrives wiki
+      - 09:10:20..09:20/10s backend-resets
+  with: [host-server-breaks-connections ongoing 09:10:20-, host-server-unreachable over 09:00-09:10]
+  without: [host-server-unreachable ongoing 09:00-, '> host-server-breaks-connections ongoing 09:10:20-']
+
 # A host cannot reach its router. At another site, a service has no terminators for a while.
 off-the-path:
   logs:

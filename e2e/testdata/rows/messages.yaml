@@ -100,6 +100,8 @@ hosts: 'INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_addr
 bind-rejected: 'WARN ziti-sdk:bind.c:321 bind_service() server[0.1]($1) not authorized to Bind service[$1]'
 dial-arrives: 'INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[$1] client[anna] dst_addr[tcp:$1.test:80]: incoming connection'
 source-rejected: 'ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[$1], client[anna] client requested source IP 10.9.9.9 is not allowed'
+dial-arrives-from: 'INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[$1] client[anna] client_src_addr[tcp:100.64.0.1:$2] dst_addr[tcp:$1.test:80]: incoming connection'
+dial-abandoned-from: 'ERROR tunnel-sdk:tunnel_tcp.c:191 on_tcp_client_err() client=tcp:100.64.0.1:$1 err=-13, terminating connection'
 backend-fails: 'ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[$1] client[anna] client_src_addr[tcp:100.64.0.1:$N]: connect to $1.test:80 failed: $2'
 backend-resets: 'WARN ziti-sdk:conn_bridge.c:522 on_input() br[1.$N] err = -104'
 dial-fails: 'ERROR ziti-sdk:connect.c:1071 connect_reply_cb() conn[0.$N/x/Connecting]($1) failed to connect, reason=$2'

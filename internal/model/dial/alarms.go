@@ -17,6 +17,9 @@ var alarms = table.New([]table.Row[inquiry, bool]{
 	// A client's dials fail at 09:00, 09:03 and 09:06, and its log ends at 09:10.
 	{Name: "service-stays-down", Says: "Dials of the service failed for five minutes, and none has succeeded since.",
 		Try: func(q inquiry) (bool, bool) { return true, q.persists() }},
+	// Dials arrive at their host at 09:00:00, 09:00:10 and 09:00:20, and the client aborts each 40 seconds later.
+	{Name: "dials-hang-at-host", Says: "Three dials in a row reached their host and got no answer, as the logs end.",
+		Try: func(q inquiry) (bool, bool) { return true, q.hangsAtBackend() }},
 })
 
 // persists reports whether the logged failures have lasted for minutes, and are recent enough to be current.

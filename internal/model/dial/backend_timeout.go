@@ -1,48 +1,24 @@
 package dial
 
 import (
+	"slices"
 	"sort"
 	"time"
+
+	"zlog/internal/base/generic"
 )
 
-// minConnectTimeout is the earliest that Linux gives up on a backend server, in a log that has only whole seconds.
-const minConnectTimeout = 126 * time.Second
-
-// A caller is a client of one service, as one host sees it.
-type caller struct {
-	in              *processLog
-	service, client string
+// IsSilence reports whether the reason for a failed dial is only that no answer came.
+func IsSilence(reason string) bool {
+	return reason == "no-answer" || slices.Contains(timeoutReasons, reason)
 }
 
-// pairBackendTimeouts returns each timeout of a host that follows an arrival by as long as Linux waits, that arrival,
-// and the arrival of the controller's immediate retry. The client has given up long before that retry. The
-// observations of each log must be in order.
-func pairBackendTimeouts(observations []*observation) map[*observation]bool {
-	paired := map[*observation]bool{}
-	waiting, timedOutAt := map[caller][]*observation{}, map[caller]time.Time{}
-	for _, o := range observations {
-		if o.loggedBy != "host" || o.folded {
-			continue
-		}
-		c := caller{o.log, o.service, o.client}
-		queue := waiting[c]
-		for len(queue) > 0 && o.time.Sub(queue[0].time) >= connectTimeout {
-			queue = queue[1:]
-		}
-		switch {
-		case o.ok:
-			if at, ok := timedOutAt[c]; ok && o.time.Sub(at) <= time.Second {
-				paired[o] = true
-			}
-			delete(timedOutAt, c)
-			queue = append(queue, o)
-		case o.delay() > 0 && len(queue) > 0 && o.time.Sub(queue[0].time) >= minConnectTimeout:
-			paired[o], paired[queue[0]], timedOutAt[c] = true, true, o.time
-			queue = queue[1:]
-		}
-		waiting[c] = queue
-	}
-	return paired
+// MayTimeOut reports whether the only successes of a service from a time on are arrivals at hosts whose logs end before
+// a connection to the backend server would time out.
+func (n *Network) MayTimeOut(service string, from time.Time) bool {
+	return generic.Every(selectDials(n.outcomes(service), true, from, n.lastLine), func(o *observation) bool {
+		return o.isArrival() && o.log.end().Sub(o.firstTime()) < connectTimeout
+	})
 }
 
 // supersedeInterrupted marks the arrivals whose host restarted before they could time out, as others were doing.

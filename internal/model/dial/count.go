@@ -14,7 +14,7 @@ func (o *observation) vantagePoint() string {
 	if o.isEvent {
 		return "events"
 	}
-	if o.loggedBy == "client" && o.reason == "unanswered" && o.service == "" && o.capture("conn") == "" {
+	if o.isAbort {
 		return "aborts"
 	}
 	return o.loggedBy

@@ -21,6 +21,8 @@
 //
 //   - A dial is one attempt of a client to connect to a service. It passes through the Steps in order.
 //   - An observation is what one log says about one dial. Several logs can each have an observation of the same dial.
+//   - An arrival is a hosting tunneler's line about an incoming dial. The client's socket joins it with the host's
+//     later error (arrival.go) and with an abort, the line in which the client gives up (abort.go).
 //   - A reason is the pack's word for why a step failed, such as "nobody-hosts" for a service without terminators.
 //   - Old observations of one kind are folded into a run, which keeps only the time of each dial.
 //   - An observation is superseded if another shows that the dial ended differently, as when a retry succeeds.

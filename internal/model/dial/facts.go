@@ -30,7 +30,8 @@ type Conclusions struct {
 	*Network
 	Facts []*event.Match
 
-	incidents map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact
+	incidents   map[*event.Match]*diagnosis.DialIncident // for each dial-fails fact
+	provisional []*event.Match                           // see IsProvisional
 }
 
 // Conclude returns a fact for each service whose dials keep failing, and the facts about access and router links.
@@ -130,6 +131,9 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	f.Captures = sortedFields(captures)
 	c.Facts = append(c.Facts, f)
 	c.incidents[f] = &about
+	if q := (inquiry{n, first}); q.hangsAtBackend() && !q.persists() {
+		c.provisional = append(c.provisional, f)
+	}
 }
 
 // unnamedFailuresAround returns the failures before and after those of d that name no service, but fail for the same
@@ -231,6 +235,7 @@ func (n *Network) captures(d *Dial) map[string]string {
 	internal := []string{"at", "went", "circuit", "conn", "socket", "service-id", "client-id", "peer", "event"}
 	all := map[string]string{}
 	for _, o := range slices.Backward(d.decisive) {
+		all["server"] = cmp.Or(all["server"], cmp.Or(o.arrival, o).server)
 		for _, c := range o.match.Captures {
 			if all[c.Key] == "" && !slices.Contains(internal, c.Key) {
 				all[c.Key] = c.Value
@@ -261,6 +266,9 @@ func (n *Network) captures(d *Dial) map[string]string {
 	if all["cause"] != "" {
 		cause = "Circuit events report " + all["cause"] + "."
 	}
+	if slices.ContainsFunc(d.decisive, (*observation).isAbortedAtBackend) {
+		cause += " The source ports of the aborted connections match incoming connections in the host's log."
+	}
 	// A single space instead of "", so that a summary can end with this capture unconditionally.
 	all["whom"] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.scope+" "+all["changed"]), " "), " ")
 	return all
@@ -270,8 +278,8 @@ func (n *Network) captures(d *Dial) map[string]string {
 // tunneler is known and the router logged the server's error.
 func (n *Network) hostName(d *Dial, egress string) string {
 	for _, o := range d.decisive {
-		if o.loggedBy == "host" {
-			return o.log.node.Label()
+		if seen := cmp.Or(o.arrival, o); seen.loggedBy == "host" {
+			return seen.log.node.Label()
 		}
 	}
 	if host := n.firstHostLog(d.Service); host != nil {

@@ -53,7 +53,7 @@ func (f *folder) newObservation() *observation {
 
 // add adds the next observation of a log. It will be folded if o.canFold is set.
 func (f *folder) add(o *observation) {
-	if o.loggedBy == "host" && (o.circuit != 0 || !o.ok && o.client != "") {
+	if o.loggedBy == "host" && !o.ok && (o.socket != 0 || o.client != "") {
 		f.discountRetry(o)
 	}
 	f.pending = append(f.pending, o)
@@ -66,11 +66,10 @@ func (f *folder) add(o *observation) {
 // discountRetry makes the failure o on a hosting tunneler count as a dial only if it is the first attempt. The
 // controller retries, and the tunneler logs each attempt as if it were a new dial.
 func (f *folder) discountRetry(o *observation) {
-	from, wait := socket{client: o.client, key: o.circuit}, routerWait
-	if o.circuit == 0 { // only an immediate retry can be told from the client's next dial
+	from, wait := socket{client: o.client, key: o.socket}, routerWait
+	if o.socket == 0 { // only an immediate retry can be told from the client's next dial
 		from.service, wait = o.service, time.Second
 	}
-	o.circuit = 0
 	if first, ok := f.began[from]; ok && o.time.Sub(first).Abs() < wait {
 		o.dials--
 	} else {
@@ -82,7 +81,11 @@ func (f *folder) discountRetry(o *observation) {
 // superseded observations and makes each circuit count once.
 func (f *folder) flush(n int) {
 	fillServices(&processLog{observations: f.pending})
-	overruled := supersededObservations(f.pending)
+	overruled := supersededByCircuit(f.pending)
+	for arrived, failure := range failedArrivals(f.pending) {
+		overruled[arrived], arrived.hasTimedOut = true, failure.delay() > 0
+		failure.takePort(arrived)
+	}
 	clear(f.counted)
 	for i, o := range f.pending {
 		if o.circuit != 0 && (i >= n || !o.canFold) {
@@ -119,7 +122,7 @@ func (f *folder) fold(o *observation) bool {
 	}
 	followsRun := run != nil && run.service == o.service && after >= 0
 	if !followsRun || !o.ok && after-run.span > health.RetryGap {
-		o.circuit = 0
+		o.circuit, o.socket = 0, 0
 		o.folded = true
 		o.run = o
 		return false

@@ -25,6 +25,14 @@ type failure struct {
 	count int // 0 if the same kind of log has reported the dial before
 }
 
+// dialedAt returns when the dial was made, at the earliest. A timeout or an abort is logged long after that.
+func (f failure) dialedAt() time.Time {
+	if f.arrival != nil {
+		return f.arrival.firstTime()
+	}
+	return f.at.Add(-f.delay())
+}
+
 // successes sums up the successful dials between two failures.
 type successes struct {
 	dialCount
@@ -94,10 +102,10 @@ func (l *ledger) tally(i, end int) (tally diagnosis.DialTally) {
 		return tally
 	}
 	var failed, succeeded dialCount
-	var failing time.Time // when the last dial is known to have failed; a host reports a timeout minutes later
+	var failing time.Time // when the last dial that failed was made
 	for _, f := range l.failures[i:end] {
 		failed.add(f.observation, f.count)
-		failing = event.Later(failing, f.at.Add(-f.delay()))
+		failing = event.Later(failing, f.dialedAt())
 	}
 	for k := i + 1; k < end && !l.successes[k].first.After(failing); k++ {
 		succeeded.merge(&l.successes[k].dialCount)

@@ -18,15 +18,19 @@ type observation struct {
 	time      time.Time    // of the first dial, on the clock of the log
 	service   string       // the name, or else the ID; it may come from another line
 	circuit   uint64       // see record.CircuitKey
+	socket    uint64       // likewise for the client's source address, in a line that has no circuit
+	arrival   *observation // of the dial that an abort ended, or nil; see joinAborts
 	match     *event.Match // nil for a success
 	clientKey string       // the client's canonical name across all logs; see identifyClients
 
-	folded     bool            // the observation stands for several lines; see folder
-	superseded bool            // the dial ended differently, or may have; see markSuperseded
-	canFold    bool            // the line is neither recent nor quotable
-	repeats    []time.Duration // from the first dial to each later one
-	dials      int             // how many dials the observation stands for
-	span       time.Duration   // from the first dial to the last
+	folded      bool            // the observation stands for several lines; see folder
+	superseded  bool            // the dial ended differently, or may have; see markSuperseded
+	isAborted   bool            // the client gave up on this arrival
+	hasTimedOut bool            // the host logged a timeout for this arrival
+	canFold     bool            // the line is neither recent nor quotable
+	repeats     []time.Duration // from the first dial to each later one
+	dials       int             // how many dials the observation stands for
+	span        time.Duration   // from the first dial to the last
 }
 
 // A kind holds what the observations share whose lines differ only in their time and their circuit.
@@ -36,6 +40,7 @@ type kind struct {
 	loggedBy string // the step whose node logged the lines
 	ok       bool
 	isEvent  bool   // the lines are circuit events, not log messages
+	isAbort  bool   // a client closed an intercepted connection, and names neither the service nor the dial
 	step     string // the step that failed; stepUnsure if this line cannot tell
 	reason   string
 
@@ -44,7 +49,8 @@ type kind struct {
 	server                   string
 	target                   string // of a failure; see Error
 
-	run *observation // the latest run of this kind; see folder.fold
+	run        *observation     // the latest run of this kind; see folder.fold
+	withServer map[string]*kind // its copies for other backend addresses; see takePort
 }
 
 // observe fills in an observation from the ith match of a line. Only a failure keeps the text of its line.
@@ -54,7 +60,11 @@ func (r *reader) observe(o *observation, line *record.Line, i int) {
 	l.observed++
 	o.line, o.seq = line.Number, l.observed
 	o.time = line.Time
-	o.circuit = line.Circuit
+	if o.loggedBy == "host" || o.isAbort {
+		o.socket = line.Circuit
+	} else {
+		o.circuit = line.Circuit
+	}
 	o.dials = line.Count
 	o.span = line.Span
 	o.folded = line.Count > 1
@@ -91,6 +101,7 @@ func (r *reader) newKind(model *event.Match) *kind {
 		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
 	}
 	k.step, k.reason, _ = strings.Cut(get("why"), " ")
+	k.isAbort = k.loggedBy == "client" && k.reason == "unanswered" && k.loggedService == "" && get("conn") == ""
 	k.target = cmp.Or(k.server, get("to"), get("instance-id"))
 	l.steps[k.loggedBy] = true
 	return k

@@ -169,7 +169,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
 		succeeded := index().selectDials(true, o.From.Add(staggered), o.Last.Add(-staggered))
 		o.total = 10*countDials(succeeded) <= countDials(failed)
-		if o.Last.Sub(o.From) >= minIncidentDuration || !o.Opens.IsZero() || c.hasFact(service) {
+		if o.Last.Sub(o.From) >= minIncidentDuration || !cmp.Or(o.Opens, o.Closes).IsZero() || c.hasFact(service) {
 			all = append(all, o)
 		}
 	}

@@ -49,8 +49,9 @@ func (n *Network) markSuperseded() {
 	for _, l := range n.orderedLogs {
 		all = append(all, l.observations...)
 	}
-	for o := range supersededObservations(all) {
-		o.superseded = true
+	byCircuit, atHost := supersededByCircuit(all), failedArrivals(all)
+	for _, o := range all {
+		o.superseded = o.superseded || o.isAborted || byCircuit[o] || atHost[o] != nil
 	}
 	for _, observations := range n.byService {
 		supersedeUnanswered(observations)
@@ -60,11 +61,12 @@ func (n *Network) markSuperseded() {
 	}
 }
 
-// supersededObservations returns the failed attempts whose retry succeeded, and the lines that report progress for a
-// dial that then failed, as far as a circuit ID or the same log shows. The observations of each log must be in order.
-func supersededObservations(observations []*observation) map[*observation]bool {
+// supersededByCircuit returns the failed attempts whose retry succeeded, and the lines that report progress for a dial
+// that then failed, as far as their circuit IDs show.
+func supersededByCircuit(observations []*observation) map[*observation]bool {
+	out := map[*observation]bool{}
 	if !slices.ContainsFunc(observations, func(o *observation) bool { return !o.ok }) {
-		return nil
+		return out
 	}
 	established := map[uint64]bool{}
 	failed := map[uint64]bool{}
@@ -77,31 +79,10 @@ func supersededObservations(observations []*observation) map[*observation]bool {
 			established[o.circuit] = true
 		}
 	}
-	timedOut := pairBackendTimeouts(observations)
-	out := map[*observation]bool{}
-	unpaired := map[caller][]*observation{} // the later failures that no arrival has matched, the latest first
-	for _, o := range slices.Backward(observations) {
+	for _, o := range observations {
 		if failed[o.circuit] && o.ok != established[o.circuit] {
 			out[o] = true
 		}
-		if timedOut[o] && o.ok {
-			out[o] = true
-		}
-		if o.loggedBy != "host" || o.folded || timedOut[o] { // a host logs no circuit IDs
-			continue
-		}
-		c := caller{o.log, o.service, o.client}
-		later := unpaired[c]
-		for len(later) > 0 && later[0].time.Sub(o.time) >= max(routerWait, later[0].delay()) {
-			later = later[1:]
-		}
-		switch {
-		case !o.ok:
-			later = append(later, o)
-		case len(later) > 0:
-			out[o], later = true, later[1:]
-		}
-		unpaired[c] = later
 	}
 	return out
 }
@@ -116,7 +97,7 @@ type arrival struct {
 // its backend server answers late, or if the log ends first. observations are those of one service.
 func supersedeUnanswered(observations []*observation) {
 	timeouts := newLedger(slices.DeleteFunc(slices.Clone(observations), func(o *observation) bool {
-		return o.ok || o.superseded || o.firstTime().IsZero() || !o.isTimeout()
+		return o.ok || o.superseded || o.firstTime().IsZero() || !o.isTimeout() || o.arrival != nil
 	}))
 	arrivals := arrivalsBefore(timeouts, observations)
 	clients := map[string]bool{}
@@ -193,24 +174,31 @@ func (o *observation) discard(times []time.Time) {
 // overdue. observations are those of one service, in order.
 func (n *Network) supersedePending(observations []*observation) {
 	failing := map[*processLog]*observation{} // the last outcome in that log, if it is a failure
-	isTimingOut := false                      // other nodes gave up on a dial, and none has succeeded since
+	// wait is how long other nodes took to give up on a dial, or 0 if one has succeeded since.
+	var wait time.Duration
 	end := event.Later(n.lastLine, n.around.End)
 	for _, o := range observations {
 		switch {
+		case o.isAborted:
+			wait = maxAbortDelay
 		case o.superseded:
 		case o.loggedBy != "host":
-			isTimingOut = isTimingOut || o.isTimeout()
+			if o.isTimeout() && o.arrival == nil {
+				wait = max(wait, routerWait)
+			}
 		case o.folded:
-			isTimingOut = isTimingOut && !o.ok
+			if o.ok {
+				wait = 0
+			}
 		case !o.ok:
 			failing[o.log] = o
-		case isTimingOut && event.Later(end, o.log.node.Last).Sub(o.firstTime()).Abs() < routerWait:
+		case event.Later(end, o.log.node.Last).Sub(o.firstTime()).Abs() < wait:
 			o.superseded = true // the host's own error takes minutes
 		case failing[o.log] != nil && n.mayStillFail(o, failing[o.log]):
 			o.superseded = true
 		default:
 			delete(failing, o.log)
-			isTimingOut = false
+			wait = 0
 		}
 	}
 }
@@ -235,10 +223,11 @@ func (n *Network) mayStillFail(arrived, earlier *observation) bool {
 // isArrival reports whether o is a hosting tunneler's line about an incoming dial.
 func (o *observation) isArrival() bool { return o.ok && o.loggedBy == "host" }
 
+// timeoutReasons are the reasons with which a node before the host stops waiting for a dial.
+var timeoutReasons = []string{"host-silent", "unanswered", "route-timeout", "routers-silent"}
+
 // isTimeout reports whether a node before the host stopped waiting for a dial, which may have reached the host.
-func (o *observation) isTimeout() bool {
-	return slices.Contains([]string{"host-silent", "unanswered", "route-timeout", "routers-silent"}, o.reason)
-}
+func (o *observation) isTimeout() bool { return slices.Contains(timeoutReasons, o.reason) }
 
 // delay returns how long after every other node a host may have logged the failure o.
 func (o *observation) delay() time.Duration {

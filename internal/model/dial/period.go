@@ -165,7 +165,7 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 	for k, i := range slices.Backward(telling) {
 		e := l.failures[i].errorOf()
 		usedUntil[k] = k
-		if later, ok := next[e]; ok && l.failures[telling[later]].at.Sub(l.failures[i].at) <= minIncidentDuration {
+		if later, ok := next[e]; ok && !hasPaused(l.failures[telling[later]].at.Sub(l.failures[i].at), later-k-1) {
 			usedUntil[k] = usedUntil[later]
 		}
 		next[e] = k
@@ -205,6 +205,13 @@ func (l *ledger) phases(start, end int) (all []*phase) {
 	return all
 }
 
+// hasPaused reports whether an error went out of use between two of its lines, given the time and the number of lines
+// with other errors between them.
+func hasPaused(gap time.Duration, others int) bool {
+	const minOthers = 10
+	return gap > minIncidentDuration || gap > health.RetryGap && others >= minOthers
+}
+
 // telling returns the positions of the failures, from start up to end, that say most about their dials: those that name
 // a step, and the others unless such a line is near.
 func (l *ledger) telling(start, end int) (positions []int) {
@@ -217,7 +224,7 @@ func (l *ledger) telling(start, end int) (positions []int) {
 	}
 	for i := start; i < end; i++ {
 		f := l.failures[i]
-		if f.delay() == 0 && f.step == "server" {
+		if f.delay() == 0 && f.step == "server" && !f.isAbort {
 			prompt = f.at
 		} else if f.at.Sub(prompt) < f.delay() { // its dial was made before the error changed
 			continue

@@ -44,9 +44,17 @@ type absence struct {
 
 func (s *span) isAtBackend() bool { return s.Step == "server" }
 
+// minPhaseDials is how many dials must fail to be a phase of an outage.
+const minPhaseDials = 3
+
 func (s *span) isSignificant() bool {
-	const minDials = 3
-	return s.failed >= minDials && (s.last.Sub(s.from) >= minPhase || s.endsLogs)
+	return s.failed >= minPhaseDials && (s.last.Sub(s.from) >= minPhase || s.endsLogs)
+}
+
+// isFaultOfItsOwn reports whether s is more than a side effect of a different error before or after it. A restart makes
+// dials fail on their way for a while, but not at the backend server.
+func (s *span) isFaultOfItsOwn() bool {
+	return s.isSignificant() || s.isAtBackend() && s.failed >= minPhaseDials && s.last.Sub(s.from) >= event.Nearby
 }
 
 // spansOf divides the failures of a service at each proven recovery, where they move to or from the backend server or
@@ -114,6 +122,7 @@ func (s *span) absorb(next *span, worked *Period) bool {
 	pause := next.from.Sub(s.last)
 	changed := s.Step != "" && next.Step != "" && (s.isAtBackend() || next.isAtBackend()) &&
 		(s.Step != next.Step || s.Why != next.Why)
+	isNewFault := changed && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
 	// If a fault spares some clients, their dials succeed whenever the others make none.
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
 	switch isPhase := s.isSignificant() && next.isSignificant(); {
@@ -124,9 +133,9 @@ func (s *span) absorb(next *span, worked *Period) bool {
 		if worked.From.Sub(s.last) <= MinRecovery { // a later success does not date the recovery
 			s.ended = worked.From
 		}
-	case isPhase && changed && s.isAtBackend():
+	case isNewFault && s.isAtBackend():
 		next.opens = s.last.Add(event.Simultaneous)
-	case isPhase && changed:
+	case isNewFault:
 		next.opens, s.ended = event.Later(s.last, next.from.Add(-event.Simultaneous)), next.from
 	default:
 		if !s.isSignificant() && (s.Step == "" || next.failed > s.failed) {

@@ -37,12 +37,33 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	}
 	for r, reason := range routes {
 		next := firstKnown(e.NextSuccess(n.successesOn(r)), n.nextRepair(r.service, reason, e))
+		if next.IsZero() && r.service == "" {
+			next = n.recoveryOfClient(r, e)
+		}
 		if next.IsZero() {
 			return time.Time{}
 		}
 		at = event.Later(at, next)
 	}
 	return at
+}
+
+// recoveryOfClient returns the first success on a route without a service after the intermittent failures e, if too
+// many succeeded in a row to be chance. Otherwise it returns the zero time.
+func (n *Network) recoveryOfClient(r route, e *health.Outage) time.Time {
+	times, until := n.successesOn(r), n.lastLine
+	failures := n.logOf(e.Lines[len(e.Lines)-1]).failures
+	isLater := func(i int) bool { return failures[i].lastTime().Sub(e.Last) > event.Simultaneous }
+	if i := sort.Search(len(failures), isLater); i < len(failures) {
+		until = failures[i].firstTime()
+	}
+	after := func(t time.Time) int { return sort.Search(len(times), func(i int) bool { return times[i].After(t) }) }
+	first, end := after(e.Last), after(until.Add(-maxAbortDelay)) // the last dials may yet be aborted
+	isProven := isRecovery(len(health.Attempts(e.Lines)), first-after(e.From), end-first)
+	if !isProven || until.Sub(e.Last) <= health.RetryGap {
+		return time.Time{}
+	}
+	return times[first]
 }
 
 // A ServiceRecovery is what the logs show about a service after some of its dials failed.

@@ -52,7 +52,7 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 			if router := o.capture("to"); router != "" && o.service == "" {
 				byRouter[router] = append(byRouter[router], o)
 			}
-			if o.reason == "no-router" || o.reason == "unanswered" && o.service == "" {
+			if o.reason == "no-router" || o.reason == "unanswered" && (o.service == "" || o.isAbort) {
 				stranded = append(stranded, o)
 			}
 		}

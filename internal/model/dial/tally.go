@@ -18,6 +18,22 @@ func (n *Network) currentTally(d *Dial) diagnosis.DialTally {
 	return n.Tally(d.Service, d.Since(), d.lastFailure().lastTime())
 }
 
+// KeptFailing returns a tally for each service most of whose dials, and at least three, failed for a minute within a
+// period. The last has no service if that holds for all dials together.
+func (n *Network) KeptFailing(from, to time.Time) (tallies []diagnosis.DialTally) {
+	const minDials = 3
+	if to.Sub(from) < time.Minute {
+		return nil
+	}
+	for _, service := range append(n.Services(), "") {
+		t := n.Tally(service, from, to)
+		if t.Failed >= minDials && 2*t.Failed > t.Dials && t.Last.Sub(t.First.Time) >= time.Minute {
+			tallies = append(tallies, t)
+		}
+	}
+	return tallies
+}
+
 // CountUntraced counts the failed dials that some nodes logged without a service within a period, apart from those
 // whose service another log may name.
 func (n *Network) CountUntraced(nodes map[string]bool, from, to time.Time) int {

@@ -17,6 +17,8 @@ type Service struct {
 	LackedHost bool
 	// NeedsDial is set if no terminator proves it, as when a host is restarted while its backend server is down.
 	NeedsDial bool
+	// TimedOut is set if the backend server did not answer. An arrival at the host then counts only minutes later.
+	TimedOut bool
 }
 
 // Dialed returns Of in the form that package dial takes. A new terminator alone does not count, since the report of a
@@ -55,6 +57,9 @@ func (s Service) stateFor(hist *history.History, client *diagnosis.Subject, sinc
 	}
 	recovery := dials.RecoveryOf(s.Name, since, since)
 	if !recovery.Dialed.IsZero() {
+		if s.TimedOut && dials.MayTimeOut(s.Name, recovery.Dialed) {
+			return State{}
+		}
 		return State{Working, dials.SuccessAt(s.Name, recovery.Dialed), "A dial to " + s.Name + " succeeded"}
 	}
 	needsOnlyHost := !recovery.At.IsZero() || s.LackedHost && !hasFailed

@@ -49,6 +49,10 @@ func TestOf_Service(t *testing.T) {
 		row{"a terminator alone", terminator, ""},
 		row{"a terminator that was missing", terminator + ", 09:08 circuit-fails wiki", "works 09:10: Service wiki got a terminator"},
 	)
+	check(t, status.Service{Name: "wiki", TimedOut: true},
+		row{"a dial may yet time out", "gw1: 09:05..09:07 dial-arrives wiki", ""},
+		row{"its timeout is overdue", "gw1: 09:05..09:08 dial-arrives wiki", "works 09:05: A dial to wiki succeeded"},
+	)
 	check(t, status.Service{Name: "wiki", LackedHost: true},
 		row{"a terminator is created", terminator, "works 09:10: Service wiki got a terminator"},
 		row{"a dial fails after it", terminator + ", 09:20 circuit-fails wiki", "fails 09:20: A dial to wiki failed"},

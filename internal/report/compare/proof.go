@@ -133,7 +133,7 @@ func (in *incident) hasCarriedOn(router string) bool {
 // services returns the services of the incident. The lines that it quotes say whose success counts.
 func (in *incident) services() (all []status.Subject) {
 	isClient := func(node string) bool { return slices.Contains(in.identity.Clients, node) }
-	var isDenial, lacksHost bool
+	var isDenial, lacksHost, isSilence bool
 	for _, e := range in.was.Evidence {
 		line := finding.Parse(e.Text)
 		if line == nil {
@@ -143,11 +143,13 @@ func (in *incident) services() (all []status.Subject) {
 			_, reason, _ := strings.Cut(m.Capture("why"), " ")
 			denied, unhosted := dial.Scope(reason)
 			isDenial, lacksHost = isDenial || denied, lacksHost || unhosted
+			isSilence = isSilence || dial.IsSilence(reason)
 		}
 	}
 	for _, name := range in.identity.Services {
 		s := status.Service{Name: name, LackedHost: lacksHost}
 		s.NeedsDial = rules.Layer(in.was.Layer) == rules.BackendLayer
+		s.TimedOut = s.NeedsDial && isSilence
 		if isDenial && generic.Every(in.identity.Places, isClient) {
 			s.Clients = in.identity.Clients
 		}

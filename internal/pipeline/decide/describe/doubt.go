@@ -14,7 +14,8 @@ import (
 // describeDoubt says what the lines of an excerpt mean, and when they are harmless.
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	last := c.LastLine()
-	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, loggedValues(c.Signature, last))
+	value := loggedValues(c.Scope, c.Signature, last)
+	m := c.Scope.Rules.Describe(c.Signature, nil, rules.LineContext{Text: last.Text}, value)
 	d.Title = m.Title
 	d.Summary = m.Summary
 	d.Cause = c.Signature.HarmlessNote

@@ -13,9 +13,19 @@ import (
 	"zlog/rules"
 )
 
-// loggedValues returns the values that a signature captures or names in one of its lines.
-func loggedValues(sig *rules.Signature, line *event.Match) rules.ValueFunc {
-	return rules.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text)))
+// loggedValues returns the values that a signature captures or names in one of its lines. The port of a backend server
+// is the one that was dialed, even if the line shows another.
+func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) rules.ValueFunc {
+	actual := map[string]string{}
+	if port := s.Dials.ActualPort(line); port != "" {
+		server := line.Capture("server")
+		actual["port"], actual[".port"] = port, port
+		if i := strings.LastIndexByte(server, ':'); i >= 0 {
+			actual["server"] = server[:i+1] + port
+		}
+	}
+	corrected := func(name string) string { return actual[name] }
+	return rules.FirstKnown(corrected, rules.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text))))
 }
 
 // ownValue returns the "routerId", "datadir" or "configuration" that a node's log states about that node. It returns ""

@@ -1,8 +1,11 @@
 package finding
 
 import (
+	"cmp"
+
 	"zlog/internal/base/panics"
 	"zlog/internal/data/event"
+	"zlog/internal/input/inventory"
 	"zlog/rules"
 )
 
@@ -40,7 +43,18 @@ func (s *Scope) Read(lines ...*event.Match) []*rules.Reading {
 		}
 	}
 	panics.Each(len(unread), 1+len(unread)/linesPerReader, func() func(int) {
-		return func(i int) { *out[unread[i]] = s.Rules.Read(lines[unread[i]]) }
+		return func(i int) { *out[unread[i]] = s.read(lines[unread[i]]) }
 	})
 	return out
+}
+
+// read returns what one line says, with the port of the backend server that its dial was really for.
+func (s *Scope) read(m *event.Match) rules.Reading {
+	reading := s.Rules.Read(m)
+	for i, ref := range reading.References {
+		if ref.Kind == string(inventory.Backend) {
+			reading.References[i].Port = cmp.Or(s.Dials.ActualPort(m), ref.Port)
+		}
+	}
+	return reading
 }

@@ -131,6 +131,8 @@ func TestGroupFailures(t *testing.T) {
 		{"and after a recovery", "z backend 0-60 t1>b1 same-error on-demand; a backend 200-260 t1>b1 same-error on-demand rule", "a z"},
 		{"another defect of a certificate", "a trust 40-50 c1>c1 trust same-error rule; z trust 0-39 c1>c1 trust own other-error", "a z"},
 		{"two sides of one defect", "a trust 1-50 c1>c1 trust same-error rule; z trust 0-39 c1>c1 trust own other-error", "a+z"},
+		{"one backend error after another", "a backend 0-10 t1>b1; z backend 11-20 t1>b1 ongoing", "a z"},
+		{"two backend errors at once", "a backend 0-10 t1>b1; z backend 9-20 t1>b1 ongoing", "a+z"},
 		{"overlap alone", "a control 0-90 r1>c1; z link 30-90 r2>r3", "a z"},
 		{"an effect before its cause", "a control 30-90 r1>c1; z link 0-90 r2>r1", "a z"},
 		{"a cause that shows on demand", "a api 30-90 t1>c1 on-demand; z edge 0-90 t1>r1", "a+z"},

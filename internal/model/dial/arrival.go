@@ -1,0 +1,141 @@
+package dial
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/data/event"
+)
+
+// minConnectTimeout is the earliest that Linux gives up on a backend server, in a log that has only whole seconds.
+const minConnectTimeout = 126 * time.Second
+
+// A caller is the source of some dials to one service, as one host sees it.
+type caller struct {
+	in              *processLog
+	service, client string
+	socket          uint64 // 0 stands for all dials of the client that no socket identifies
+}
+
+// failedArrivals maps each arrival at a host whose dial then failed there to the line about that failure. A host logs
+// no circuit IDs. The observations of each log must be in order.
+func failedArrivals(observations []*observation) map[*observation]*observation {
+	failed := map[*observation]*observation{}
+	for _, lines := range groupByFailingCaller(observations) {
+		pairPromptErrors(pairTimeouts(lines, failed), failed)
+	}
+	return failed
+}
+
+// groupByFailingCaller returns the lines of the hosts about each caller that has a failure. If an arrival and a failure
+// have the same socket, they are a group of their own. An application that embeds an SDK sends no socket.
+func groupByFailingCaller(observations []*observation) map[caller][]*observation {
+	callerOf := func(o *observation) caller { return caller{o.log, o.service, o.client, o.socket} }
+	hasArrived := map[caller]bool{} // has a key for each caller with a failure
+	for _, o := range observations {
+		if !o.ok && o.loggedBy == "host" && !o.folded {
+			hasArrived[callerOf(o)] = false
+		}
+	}
+	if len(hasArrived) == 0 {
+		return nil
+	}
+	for _, o := range observations {
+		if _, hasFailed := hasArrived[callerOf(o)]; hasFailed && o.isArrival() {
+			hasArrived[callerOf(o)] = true
+		}
+	}
+	groupOf := func(c caller) caller {
+		if !hasArrived[c] {
+			c.socket = 0
+		}
+		return c
+	}
+	groups := map[caller][]*observation{}
+	for c := range hasArrived {
+		groups[groupOf(c)] = nil
+	}
+	for _, o := range observations {
+		if o.loggedBy != "host" || o.folded {
+			continue
+		}
+		c := groupOf(callerOf(o))
+		if lines, hasFailed := groups[c]; hasFailed {
+			groups[c] = append(lines, o)
+		}
+	}
+	return groups
+}
+
+// pairTimeouts adds to failed each arrival of one caller that a timeout follows by as long as Linux waits, and the
+// arrival of the controller's immediate retry. The client has given up long before that retry. It returns the other
+// lines.
+func pairTimeouts(lines []*observation, failed map[*observation]*observation) (rest []*observation) {
+	var waiting []*observation
+	var timeout *observation // since the last arrival
+	for _, o := range lines {
+		for len(waiting) > 0 && o.time.Sub(waiting[0].time) >= connectTimeout {
+			waiting = waiting[1:]
+		}
+		switch {
+		case o.ok:
+			if timeout != nil && o.time.Sub(timeout.time) <= time.Second {
+				failed[o] = timeout
+			}
+			waiting, timeout = append(waiting, o), nil
+		case o.delay() > 0 && len(waiting) > 0 && o.time.Sub(waiting[0].time) >= minConnectTimeout:
+			failed[waiting[0]], timeout = o, o
+			waiting = waiting[1:]
+			continue
+		}
+		rest = append(rest, o)
+	}
+	return slices.DeleteFunc(rest, func(o *observation) bool { return failed[o] != nil })
+}
+
+// pairPromptErrors adds to failed the last arrival before each failure of one caller.
+func pairPromptErrors(lines []*observation, failed map[*observation]*observation) {
+	var later []*observation // the failures that no arrival has matched, the latest first
+	for _, o := range slices.Backward(lines) {
+		for len(later) > 0 && later[0].time.Sub(o.time) >= max(routerWait, later[0].delay()) {
+			later = later[1:]
+		}
+		switch {
+		case !o.ok:
+			later = append(later, o)
+		case len(later) > 0:
+			failed[o], later = later[0], later[1:]
+		}
+	}
+}
+
+// takePort gives the failure o the backend port of its arrival, if their socket proves that they are one dial.
+// ziti-edge-tunnel 1.18.7 keeps the port in a static buffer (ziti_hosting.c), so an error shows that of the latest dial
+// to any service.
+func (o *observation) takePort(arrived *observation) {
+	own, its := strings.LastIndexByte(o.server, ':'), strings.LastIndexByte(arrived.server, ':')
+	if o.socket == 0 || o.socket != arrived.socket || own < 0 || its < 0 || o.server[own:] == arrived.server[its:] {
+		return
+	}
+	server := o.server[:own] + arrived.server[its:]
+	if o.withServer == nil {
+		o.withServer = map[string]*kind{}
+	}
+	if o.withServer[server] == nil {
+		corrected := *o.kind
+		corrected.server, corrected.target, corrected.run, corrected.withServer = server, server, nil, nil
+		o.withServer[server] = &corrected
+	}
+	o.kind = o.withServer[server]
+	o.log.actualPorts[o.match.Position()] = arrived.server[its+1:]
+}
+
+// ActualPort returns the port of the backend server to which a host failed to connect, if its line m shows a different
+// port. Otherwise it returns "".
+func (n *Network) ActualPort(m *event.Match) string {
+	if l := n.logOf(m); l != nil {
+		return l.actualPorts[m.Position()]
+	}
+	return ""
+}
