@@ -49,6 +49,9 @@ func TestImpact_RestartExcusesOnlyBriefOutage(t *testing.T) {
 			t.Fatalf("%d minutes: %s", minutes, describeDecision(r))
 		}
 		if want != diagnosis.Problem {
+			if len(r.ShortOutages) != 1 {
+				t.Errorf("short outages: %+v, want one", r.ShortOutages)
+			}
 			continue
 		}
 		impact := r.Diagnoses[0].Impact

@@ -90,7 +90,7 @@ func (d *Diagnosis) IsOutage() bool {
 	return d.Severity == Critical || d.Impact != nil && len(d.Impact.Services) > 0
 }
 
-// A ShortOutage is a period, outside a routine restart, in which dials kept failing too briefly to be a finding.
+// A ShortOutage is a period in which dials kept failing too briefly to be a finding.
 type ShortOutage struct {
 	First     Time   `json:"first"` // the times of the first and last failed dials
 	Last      Time   `json:"last"`

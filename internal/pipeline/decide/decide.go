@@ -86,8 +86,8 @@ func Run(in Input, r *diagnosis.Result) assess.Hidden {
 	var summary panics.Group // weeks of logs have thousands
 	summary.Go(func() {
 		for i, failures := range brief {
-			sum, bursts := failures.Summarize(found)
-			interruptions, open[i].Bursts = interruptions.Merge(sum), bursts
+			open[i].Bursts = failures.Bursts()
+			interruptions = interruptions.Merge(failures.Summarize(found))
 		}
 	})
 	planner := plan.New(r, in.Whole, found, report)

@@ -23,10 +23,13 @@ func (a *Answer) describeTooEarly(r *diagnosis.Result) {
 
 // shortOutageNotes names the latest short outages, and counts the others.
 func (a *Answer) shortOutageNotes(r *diagnosis.Result) (out []string) {
-	const maxNamed = 2
+	maxNamed, opening := 2, "At least"
+	if r.Reason == diagnosis.ProblemFound {
+		maxNamed, opening = 1, "Separately, at least"
+	}
 	earlier := max(0, len(r.ShortOutages)-maxNamed)
 	for _, o := range r.ShortOutages[earlier:] {
-		note := fmt.Sprintf("At least %s failed from %s",
+		note := fmt.Sprintf("%s %s failed from %s", opening,
 			textutil.Count(o.Failed, "dial", "dials"), a.Clock.period(o.First, o.Last))
 		isCause := func(s diagnosis.Signature) bool { return s.ID == o.Signature }
 		if i := slices.IndexFunc(r.Signatures, isCause); i >= 0 {

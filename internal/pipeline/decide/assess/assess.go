@@ -22,7 +22,7 @@ type Open struct {
 	Doubts []diagnosis.Diagnosis // the warnings and errors that an excerpt does not show to be harmless
 
 	Unsettled []health.Outage    // episodes that are no outage, and may not have ended
-	Bursts    []health.Outage    // the interruptions outside routine events, in order
+	Bursts    []health.Outage    // the interruptions, in order
 	Client    *diagnosis.Subject // if set, only its dials count
 	Hidden    Hidden
 	// Describe describes some lines of one signature, unless the user has accepted or excluded them.
@@ -50,6 +50,7 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 		})
 	}
 	addOpenQuestions(r, clusters)
+	addShortOutages(r, clusters)
 	addFinalState(r, clusters)
 	r.Reason = Reason(r)
 	if r.Reason == diagnosis.NothingFound {

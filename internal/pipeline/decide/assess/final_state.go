@@ -18,7 +18,7 @@ import (
 // minAttempts is how many failures in a row are more than a mistyped password or a stale session and its retry.
 const minAttempts = 3
 
-// addFinalState adds to a result that would be healthy what still fails at the end of its logs, and its short outages.
+// addFinalState adds to a result that would be healthy what still fails at the end of its logs.
 // If all incidents are over, it adds only the services that still fail.
 func addFinalState(r *diagnosis.Result, clusters []Open) {
 	reason := Reason(r)
@@ -36,12 +36,10 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 			continue
 		}
 		r.Unrecovered = append(r.Unrecovered, tallies...)
-		r.ShortOutages = append(r.ShortOutages, c.shortOutages(dials)...)
 		for _, lines := range c.openFailures(failedDials) {
 			c.addTooEarly(r, lines)
 		}
 	}
-	slices.SortStableFunc(r.ShortOutages, func(a, b diagnosis.ShortOutage) int { return a.First.Compare(b.First.Time) })
 }
 
 // outlasting returns the tallies that end with a current failure, which is no late effect of some incidents that are

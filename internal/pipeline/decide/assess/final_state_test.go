@@ -224,10 +224,24 @@ func TestFinalState_Dials(t *testing.T) {
 
 func TestFinalState_ShortOutages(t *testing.T) {
 	const outage = "FAILED 1 2 0.5 burst=recovered; WORKED 5"
+	beside := func(layer, service string, from float64) func(*result, *Open) {
+		return func(r *result, _ *Open) {
+			r.Diagnoses = []diagnosis.Diagnosis{{
+				Severity: diagnosis.Error, Role: diagnosis.RootCause, Status: diagnosis.Ongoing, Layer: layer,
+				Impact:      &diagnosis.Impact{Services: []string{service}},
+				Occurrences: []diagnosis.Occurrence{{From: stamp(from), Last: stamp(5), Status: diagnosis.Ongoing}},
+			}}
+		}
+	}
 	checkEndings(t, []ending{
 		{"three dials in a minute", outage, nil, "short:no-circuit"},
 		{"named after its cause", "link@r1 1 2 0.5 burst=recovered; " + outage, nil, "short:link"},
 		{"not after a coincidence", "link@r1 1 2 1 burst=recovered; " + outage, nil, "short:no-circuit"},
+		{"nor after an error that had ended", "link@r1 0 0.5 0.25 burst=recovered; " + outage, nil, "short:no-circuit"},
+		{"before a finding", outage, beside("control", "wiki", 4), "short:no-circuit"},
+		{"during the fault of another backend", outage, beside("backend", "crm", 0), "short:no-circuit"},
+		{"during that of its own", outage, beside("backend", "wiki", 0), ""},
+		{"during a fault of the network", outage, beside("control", "crm", 0), ""},
 		{"two dials", "link@r1 1 2 0.5 burst=recovered; FAILED 1 2 1; WORKED 5", nil, ""},
 		{"under a minute", "link@r1 1 2 0.5 burst=recovered; FAILED 1 1.5 0.25; WORKED 5", nil, ""},
 		{"half succeeded", "link@r1 1 2 0.5 burst=recovered; FAILED 1; WORKED 1.1 1.3 0.1; FAILED 1.5 2 0.5; WORKED 5", nil, ""},

@@ -110,7 +110,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 	node := ms[0].Node
 	r := health.Retries{
 		Policy: p.Policy, Log: j.logOf(node), Lines: ms, NeverSucceeds: len(j.Times(p.success, nil)[node]) == 0,
-		Sustained: p.sustained, Isolated: p.isolated, Stray: p.stray, Expected: j.expected.explains, Dials: j.Dials,
+		Sustained: p.sustained, Isolated: p.isolated, Stray: p.stray, Dials: j.Dials,
 	}
 	if p.IsAPI {
 		r.Hosted = j.hostedOutages(node)

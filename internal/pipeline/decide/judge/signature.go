@@ -181,7 +181,16 @@ func (j *judge) addRetried(p *problems, policy *retryPolicy, ms []*event.Match) 
 	if len(ms) == 0 {
 		return
 	}
-	subjects, brief, unsettled := j.retries(policy, ms).Judge()
+	retries := j.retries(policy, ms)
+	retries.Expected = func(e *health.Outage) bool {
+		isExcused := j.expected.explains(e)
+		// A planned event raises no alarm, but a minute without a service is not harmless.
+		if isExcused && policy.IsDial && e.End != health.Open && len(j.Dials.KeptFailing(e.From, e.Last)) > 0 {
+			j.Brief = append(j.Brief, *e)
+		}
+		return isExcused
+	}
+	subjects, brief, unsettled := retries.Judge()
 	j.Unsettled = append(j.Unsettled, unsettled...)
 	j.Brief = append(j.Brief, brief...)
 	for _, list := range subjects {

@@ -15,24 +15,33 @@ import (
 // BriefFailures lists the episodes in one cluster that are too brief to be an outage.
 type BriefFailures []health.Outage
 
-// Summarize returns the summary of the interruptions, or nil if there are none, and each of them in order. It leaves
-// out single lines without an end, and the episodes on a node that an incident affected at that time.
-func (brief BriefFailures) Summarize(found []*finding.Linked) (sum *diagnosis.Interruptions, bursts []health.Outage) {
-	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
-		return e.End == health.Open && e.Last.Equal(e.From) ||
-			slices.ContainsFunc(found, func(c *finding.Linked) bool { return isPartOf(&e, c) })
+// Bursts returns the interruptions in order, each up to its recovery. Episodes that overlap are one interruption.
+func (brief BriefFailures) Bursts() (bursts []health.Outage) {
+	brief = slices.DeleteFunc(slices.Clone(brief), func(e health.Outage) bool {
+		return e.End == health.Open && e.Last.Equal(e.From) // a single line without an end
 	})
 	for i := range brief {
 		brief[i].Last = event.Later(brief[i].Last, brief[i].Until)
 	}
+	for _, run := range health.SplitAtGaps(joinByNode(brief), 0) {
+		bursts = append(bursts, health.Merge(run))
+	}
+	return bursts
+}
+
+// Summarize returns the summary of the interruptions, or nil if there are none. It leaves out the episodes on a node
+// that an incident affected at that time.
+func (brief BriefFailures) Summarize(found []*finding.Linked) (sum *diagnosis.Interruptions) {
+	brief = slices.DeleteFunc(brief, func(e health.Outage) bool {
+		return slices.ContainsFunc(found, func(c *finding.Linked) bool { return isPartOf(&e, c) })
+	})
 	var unrecovered time.Time
 	for _, e := range brief {
 		if e.End == health.Unobserved {
-			unrecovered = event.Later(unrecovered, e.Last)
+			unrecovered = event.Later(unrecovered, event.Later(e.Last, e.Until))
 		}
 	}
-	for _, run := range health.SplitAtGaps(joinByNode(brief), 0) {
-		e := health.Merge(run)
+	for _, e := range brief.Bursts() {
 		isUnrecovered := !unrecovered.Before(e.From) && !unrecovered.After(e.Last)
 		if e.Last.Sub(e.From) < time.Second && !isUnrecovered {
 			continue
@@ -47,9 +56,9 @@ func (brief BriefFailures) Summarize(found []*finding.Linked) (sum *diagnosis.In
 		}
 		slices.Sort(one.Signatures)
 		one.Signatures = slices.Compact(one.Signatures)
-		sum, bursts = sum.Merge(one), append(bursts, e)
+		sum = sum.Merge(one)
 	}
-	return sum, bursts
+	return sum
 }
 
 // joinByNode joins the episodes of each node that are less than a minute apart, because one interruption produces

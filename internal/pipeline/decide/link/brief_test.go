@@ -21,7 +21,7 @@ func TestInterruptions_LeaveOutPartsOfIncidents(t *testing.T) {
 	c.Nodes = []string{"host"}
 	c.Occurrences = []diagnosis.Occurrence{{From: at(10), Last: at(30), Until: at(30), Status: diagnosis.Resolved}}
 	brief := BriefFailures{burst("host", 1, 2), burst("host", 12, 16), burst("other", 20, 22)}
-	if got, _ := brief.Summarize([]*finding.Linked{c}); got.Count != 2 || got.Longest() != 2*time.Minute {
+	if got := brief.Summarize([]*finding.Linked{c}); got.Count != 2 || got.Longest() != 2*time.Minute {
 		t.Errorf("got %+v, want 2 interruptions, the longest 2m", got)
 	}
 }
@@ -31,7 +31,7 @@ func TestInterruptions_SuccessiveMessagesOfANodeAreOneBurst(t *testing.T) {
 	failed := func(node string, from, to int) health.Outage {
 		return health.Outage{From: at(from), Last: at(to), End: health.Silence, Lines: []*event.Match{{Node: node}}}
 	}
-	got, _ := BriefFailures{failed("a", 0, 20), failed("a", 25, 90), failed("b", 100, 110)}.Summarize(nil)
+	got := BriefFailures{failed("a", 0, 20), failed("a", 25, 90), failed("b", 100, 110)}.Summarize(nil)
 	if got.Count != 2 || got.Longest() != 90*time.Second {
 		t.Errorf("got %+v, want 2 interruptions, the longest 90s", got)
 	}
@@ -49,7 +49,7 @@ func TestInterruptions_Length(t *testing.T) {
 		"a line with a recovery": {health.Outage{Last: from, Until: later, End: health.Success}, time.Minute},
 	} {
 		c.outage.From, c.outage.Lines = from, []*event.Match{{Node: "r1"}}
-		got, _ := BriefFailures{c.outage}.Summarize([]*finding.Linked{{}}) // a finding that leads no incident
+		got := BriefFailures{c.outage}.Summarize([]*finding.Linked{{}}) // a finding that leads no incident
 		if (got == nil) != (c.want == 0) || got != nil && got.Longest() != c.want {
 			t.Errorf("%s: got %+v, want %v", name, got, c.want)
 		}
@@ -59,7 +59,7 @@ func TestInterruptions_Length(t *testing.T) {
 func TestRun_Interruptions(t *testing.T) {
 	check(t, func(s *scenario) any {
 		r := Run(s.judged)
-		if brief, _ := r.Brief[s.Scope].Summarize(r.Found); brief != nil {
+		if brief := r.Brief[s.Scope].Summarize(r.Found); brief != nil {
 			return words(list(r.Found, links), labeled("brief", brief.Signatures), brief.Longest().Minutes())
 		}
 		return list(r.Found, links)
