@@ -13,7 +13,7 @@ signatures:
       - 'failed to open network interface: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'tun initialization failed: %s' # edge/tunnel/intercept/tun/tun.go, until 0.17
     capture: [reason]
-    meaning: The process exited, so this host is not intercepting or hosting any services.
+    meaning: The process exited, because it cannot intercept or host services in this mode without the interface.
     resolved-meaning: The tunneler exited at startup, so it did not intercept or host any services.
     causes:
       - id: device-not-opened
@@ -111,7 +111,7 @@ signatures:
       The tunneler's DNS setup did not finish, so intercepted hostnames may not have resolved on this host.
     causes:
       - id: polkit-rule-missing
-        cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
+        cause: No working polkit rule allows the tunneler's user to change the DNS settings.
         check: run `ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d`.
         confirmed-by: [interactive authentication required, access denied]
       - id: access-not-permitted
@@ -212,7 +212,7 @@ signatures:
     operation: resolve DNS names
     texts:
       - Refusing to alter DNS configuration. /etc/resolv.conf is a symlink to systemd-resolved, but no systemd resolver succeeded # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
-    meaning: The tunneler could not register as a resolver, so this host is not intercepting or hosting any services.
+    meaning: The tunneler could not register as a resolver, without which it intercepts and hosts no services.
     causes:
       - cause: /etc/resolv.conf links to systemd-resolved, which is not running.
         check: run `systemctl status systemd-resolved`.
@@ -261,7 +261,8 @@ signatures:
         - address
         - {field: msg, regex: 'nameserver (\d+(?:\.\d+){3})'}
         - {field: msg, regex: 'first resolver: (\d+(?:\.\d+){3})'}
-    meaning: The tunneler's nameserver is not registered, so intercepted hostnames do not resolve on this host.
+    meaning: >-
+      The tunneler could not register its nameserver, without which intercepted hostnames do not resolve on this host.
     causes:
       - id: not-writable
         cause: The tunneler is not using systemd-resolved, and its user cannot write the file.
