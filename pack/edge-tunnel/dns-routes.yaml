@@ -244,6 +244,7 @@ signatures:
     severity: error
     program: edge-tunnel
     operation: resolve DNS names
+    retried: {once: true, success: [story-name-resolved]} # only an answered query is read from logs
     texts:
       - {text: 'cannot open %s: %s', file: resolvers.c} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - 'run as ''root'' or manually update your resolver configuration. Ziti DNS must be the first resolver: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0

@@ -50,3 +50,11 @@ func TestFollowUp_LateFailuresTowardMember(t *testing.T) {
 		row{"the peer does not", late + "09:21..09:23/20s leaderless", "still-there", ""},
 	)
 }
+
+func TestFollowUp_AnsweredQueryProvesResolver(t *testing.T) {
+	const before = "anna: 09:00 tunneler-starts anna er1, 09:00:01 resolver-denied, 09:01..09:10/2s tunneler-runs"
+	check(t, before,
+		row{"a query is answered", before + ", 09:12..09:15 name-resolved wiki", "mended", "09:12"},
+		row{"a name is only registered", before + ", 09:12..09:15 name-registered wiki", "still-there", ""},
+	)
+}
