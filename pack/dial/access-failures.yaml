@@ -340,8 +340,11 @@ diagnoses:
         repair: Enable it in the console, or wait until its `disabledUntil` time.
         risky: true
       - case: it was deleted by mistake
-        repair: Create it again, and enroll the tunneler with new.jwt.
+        repair: Create it again, with a token to enroll the tunneler.
         command: ziti edge create identity {dial.client|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: it was deleted by mistake
+        recipe: recipe-use-identity-token
         risky: true
       - case: otherwise
         check: >-

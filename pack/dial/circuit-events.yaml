@@ -40,6 +40,7 @@ signatures:
     steps:
       - check: Check that the service exists.
         command: ziti fabric list services 'limit none'
+        expect: a row for it if it exists.
       - repair: If the failures persist, create the service, or correct its name in the listener's config or its client.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_SERVICE"}']
@@ -184,6 +185,7 @@ signatures:
     steps:
       - check: List the links between routers.
         command: ziti fabric list links 'true limit none'
+        expect: a link with the status "up" between the routers, directly or through others.
       - repair: If the failures persist, restore the link that is missing or down.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"PATH_MISSING_LINK"}']
@@ -204,6 +206,7 @@ signatures:
     steps:
       - check: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
+        expect: a built-in strategy, such as `smartrouting`, `weighted` or `random`.
       - repair: Set a valid strategy.
         command: ziti edge update service {service-id|the service} --terminator-strategy smartrouting
     samples:
@@ -228,6 +231,7 @@ signatures:
         run-on: the controller's host
       - check: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
+        expect: a built-in strategy, such as `smartrouting`, `weighted` or `random`.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"STRATEGY_ERR"}']
       no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1","terminator_id":"t1"}']
@@ -249,6 +253,7 @@ signatures:
     steps:
       - check: Check which routers are online.
         command: ziti fabric list routers 'true limit none'
+        expect: true in the ONLINE column.
       - check: Check the load on the routers in the event's path, and their connections to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_RESPONSE_TIMEOUT"}']
@@ -453,6 +458,7 @@ signatures:
     steps:
       - check: Compare the controller's links with those of the routers.
         command: ziti fabric validate router-links
+        expect: no errors if the routers and the controller agree on the links.
       - repair: If a mismatch persists, restart that router so that it reports its links again.
         warning: restarting drops all connections through that router.
     samples:

@@ -716,8 +716,12 @@ diagnoses:
         repair: Enable it in the console, or wait until its `disabledUntil` time.
         risky: true
       - case: it was deleted by mistake
-        repair: Create it again, and enroll the tunneler with new.jwt.
+        repair: Create it again, with a token to enroll the tunneler.
         command: ziti edge create identity {dial.host|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        risky: true
+      - case: it was deleted by mistake
+        recipe: recipe-use-identity-token
+        with: {host: '{dial.host|the hosting tunneler}'}
         risky: true
       - case: otherwise
         check: >-
