@@ -32,6 +32,8 @@ func TestAllClear_HiddenFindingExcusesOnlyItself(t *testing.T) {
 func TestAllClear_TunnelerRestart(t *testing.T) {
 	t.Parallel()
 	const (
+		sdk      = "INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)"
+		dnsRange = "INFO tunnel-cbs:ziti_dns.c:173 seed_dns() DNS configured with range 100.64.0.0 - 100.64.0.255 (254 ips)"
 		found    = "INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() loading identity file: till.json"
 		loaded   = "INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded"
 		dns      = "INFO ziti-edge-tunnel:resolvers.c:402 try_libsystemd_resolver() systemd-resolved selected as DNS resolver manager"
@@ -60,7 +62,8 @@ func TestAllClear_TunnelerRestart(t *testing.T) {
 		"rejected":             {[]string{found, loaded, dns, rejected}, diagnosis.EndsFailing},
 		"accepted on a retry":  {[]string{found, loaded, dns, rejected, accepted}, diagnosis.NothingFound},
 		"identity not loaded":  {[]string{found, dns}, diagnosis.ProblemFound},
-		"the same in run-host": {[]string{found}, diagnosis.ProblemFound},
+		"the same in run-host": {[]string{sdk, found}, diagnosis.ProblemFound},
+		"about to load":        {[]string{sdk, dnsRange, found}, diagnosis.NothingFound},
 	} {
 		if r := diagnoseFiles(t, dialLogs{"till.log": before + run(121, tc.lines...)}); r.Reason != tc.want {
 			t.Errorf("%s: got %s, want %s: %s", name, r.Reason, tc.want, describeDecision(r))

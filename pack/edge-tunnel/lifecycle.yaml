@@ -51,6 +51,28 @@ signatures:
       match: ['(7)[        0.012]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:424 load_id_cb() identity[/etc/ids/till.json] loaded']
       no-match: ['(7)[        0.011]    WARN ziti-edge-tunnel:instance.c:39 find_tunnel_identity() Identity ztx[/etc/ids/till.json] is not loaded yet or already removed.']
 
+  - id: tunneler-sdk-initialized
+    title: Tunneler initialized its SDK
+    category: process
+    severity: info
+    when: [{msg: {prefix: Ziti Tunneler SDK (}}] # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
+    harmless-note: This is a routine message.
+    meaning: Every tunneler logs this at startup, before it loads its identities.
+    samples:
+      match: ['(7)[        0.003]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+      no-match: ['(7)[        0.000]    INFO ziti-sdk:utils.c:200 ziti_log_set_level() set log level: root=3/INFO']
+
+  - id: tunneler-dns-range-set
+    title: Tunneler set its DNS range
+    category: process
+    severity: info
+    when: [{msg: {prefix: DNS configured with range}}] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+    harmless-note: This is a routine message.
+    meaning: Intercepted hostnames get their addresses from this range. A tunneler in run-host mode has none.
+    samples:
+      match: ['(7)[        0.005]    INFO tunnel-cbs:ziti_dns.c:173 seed_dns() DNS configured with range 100.64.0.0 - 100.127.255.255 (4194302 ips)']
+      no-match: ['(7)[        0.003]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+
   - id: client-uses-proxy
     title: Tunneler connects through an HTTP proxy
     category: clients
@@ -372,8 +394,8 @@ diagnoses:
           - {absent: [identity-awaited, identity-loaded, identity-not-loaded, client-reached-controller, tunneler-stopped], at: node, within: {of: found, from: -1s, to: 1m}}
           - {see: tunneler-stopped, at: node, as: stop, within: {of: found, from: 1m, to: 24h}}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: found, before: stop}
-      # Without an identity the tunneler logs nothing more, so its log ends within a second. No line marks the end
-      # of startup in run-host mode, but a healthy tunneler loads an identity within milliseconds of finding it.
+      # Without an identity the tunneler logs nothing more, so its log ends within a second. Configuring DNS is its last
+      # step, by which time it has normally loaded its identities.
       - name: log ends after startup
         confidence: possible
         headline: '{node|The tunneler} may have failed to load its identity'
@@ -382,4 +404,16 @@ diagnoses:
         steps:
           - {see: [identity-awaited, identity-file-found], at: node, as: wait}
           - {see: tunneler-starts, at: node, within: {of: wait, from: -10s, to: 0s}}
+          - {see: [story-dns-set, tunneler-dns-fallback], at: node, after: wait, within: {of: wait, from: 0s, to: 10s}}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: wait}
+      # In run-host mode there is no DNS, so loading the identities is the last step.
+      - name: log ends after startup in run-host mode
+        confidence: possible
+        headline: '{node|The tunneler} may have failed to load its identity'
+        summary: 'The tunneler found {wait.file,wait.name|its identity file}, but the log ends before it is loaded.'
+        blame: [node]
+        steps:
+          - {see: [identity-awaited, identity-file-found], at: node, as: wait}
+          - {see: tunneler-sdk-initialized, at: node, as: sdk, before: wait, within: {of: wait, from: -10s, to: 0s}}
+          - {absent: tunneler-dns-range-set, at: node, after: sdk}
+          - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: sdk}
