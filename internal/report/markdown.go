@@ -173,7 +173,7 @@ func (m *markdownBuilder) writeSummary(r *diagnosis.Result, a *summary.Answer) {
 		m.printf("### %s\n\n", escapeMarkdown(summary.Title(a.Finding)))
 	}
 	m.writeParagraphs(a.Explanation, failingDial(r, a.Finding).String())
-	m.writeTurns(a.Turns)
+	m.writeTurns(a.TurnsBelowHeadline())
 	m.writeMembers(a.Members)
 	m.writeKeyEvidence(a)
 	m.writeParagraphs(slices.Concat(a.Notes, a.Details, a.Limitations)...)

@@ -27,7 +27,7 @@ func (tw *termWriter) turns(rows []summary.TurnRow) {
 
 // briefTurns returns the account of the default answer: its turns and some rare lines, in order of time.
 func (t *textReport) briefTurns(a *summary.Answer, clues []summary.EvidenceLine) []summary.TurnRow {
-	rows, clock := slices.Clone(a.Turns), t.cite.Clock
+	rows, clock := a.TurnsBelowHeadline(), t.cite.Clock
 	isDated := func(row summary.TurnRow) bool {
 		day := clock.Date(row.Time)
 		return day == clock.Date(rows[0].Time) && strings.Contains(a.Subtitle, " "+day)

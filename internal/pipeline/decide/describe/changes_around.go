@@ -23,7 +23,12 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	}
 	all := editTurns(c.Scope, slices.Concat(inc.Changes, inc.LastEdits))
 	for _, name := range inc.Involved {
-		all = append(all, startsAround(c, name)...)
+		isBystander := d.Dial != nil && slices.Contains(inc.Dialers.Names(), name) && !slices.Contains(d.Place, name)
+		for _, start := range startsAround(c, name) {
+			if !isBystander || inc.From.Sub(start.Time.Time) <= event.Nearby {
+				all = append(all, start)
+			}
+		}
 	}
 	triggers := []*event.Match{cmp.Or(inc.Fault, &finding.Fault{}).Trigger}
 	// An edit is not quoted, and a known cause takes its place in the summary.
@@ -62,7 +67,7 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		ahead, left := inc.From.Sub(l.From), inc.Until.Sub(l.From)
 		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Nearby && left <= finding.Together
 		switch {
-		case ahead > event.Related:
+		case ahead > event.Related, ahead > event.Nearby && workedSince(c, l.From):
 		case ahead >= time.Second:
 			before = turn(textutil.Duration(ahead) + " before the first failure")
 		case ahead >= -event.Simultaneous:
@@ -76,6 +81,19 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		}
 	}
 	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })
+}
+
+// workedSince reports whether what fails in the incident of c still worked after a start. Raft needs no request to
+// fail, so a cluster that logged no failure was working.
+func workedSince(c *finding.Linked, start time.Time) bool {
+	inc := c.Incident
+	if c.IsClusterRule() {
+		return true
+	}
+	return slices.ContainsFunc(inc.Services.Names(), func(service string) bool {
+		tally := c.Scope.Dials.Tally(service, start, inc.From.Time)
+		return tally.Dials > tally.Failed
+	})
 }
 
 // describeChange returns the description of a change, which may open with the node that logged it.

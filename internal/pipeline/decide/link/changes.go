@@ -169,6 +169,8 @@ func (o onset) canFollow(c *change.Change) bool {
 	case c.Service != "":
 		mayBeCause := isOpen || lead.Layer == rules.BackendLayer
 		return mayBeCause && c.CanBreak(o.failing...) && g.Services[o.Inventory.Find(inventory.Service, c.Service)]
+	case c.Line.Follows(lead.Lines[0]): // a router logs that its renewal is done even after that has failed
+		return false
 	default:
 		return isOpen && c.CanBreak(o.failing...)
 	}
