@@ -21,6 +21,10 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	for _, p := range more.Programs {
 		patterns = append(patterns, Term{p.Program, p.Pattern})
 	}
+	for _, table := range more.Codes {
+		patterns = append(patterns, Term{"codes", table.Pattern})
+	}
+	c.Codes = append(c.Codes, more.Codes...)
 	c.UnknownError = cmp.Or(more.UnknownError, c.UnknownError)
 	c.Programs, c.Trackers = append(c.Programs, more.Programs...), slices.Concat(more.Trackers, c.Trackers)
 	for _, t := range patterns {

@@ -29,6 +29,9 @@ const (
 	maxNesting    = 8       // the number of nested parentheses that are followed
 )
 
+// causePrefix opens each cause of a Java exception.
+const causePrefix = "Caused by: "
+
 var (
 	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
 	wrapperLink = textutil.LazyRegexp(
@@ -39,7 +42,8 @@ var (
 	crashPrefix = textutil.LazyRegexp(`^(?:panic|fatal error): (?:runtime error: )?`)
 	// errorPrefix matches the label with which commands, scripts and interpreters print an error.
 	errorPrefix = textutil.LazyRegexp(
-		`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`,
+		`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|` +
+			`(?:` + causePrefix + `)?(?:\w+\.)*[A-Z][\w$]+(?:Error|Exception)):) +`,
 	)
 	// opaqueValue matches tokens and keys, which do not belong in a headline.
 	opaqueValue = textutil.LazyRegexp(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
@@ -73,12 +77,17 @@ func ParseFailure(e *event.Event) Failure {
 
 // HasErrorPrefix reports whether text starts like an error that a command or a script printed.
 func HasErrorPrefix(text string) bool {
-	const maxPrefix = 40
+	const maxPrefix = 100
 	head := text[:min(len(text), maxPrefix)]
 	// Most lines are JSON, or begin with a process ID or a time, and need no regular expression.
 	isRecord := len(head) > 1 && (head[0] == '{' || head[0] == '(' || head[0] == '[' && head[1] < 'A')
 	return !isRecord && strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
 }
+
+// IsExceptionCause reports whether text is the cause of the exception above it.
+//
+//	Caused by: java.io.IOException: keystore password was incorrect
+func IsExceptionCause(text string) bool { return strings.HasPrefix(text, causePrefix) }
 
 // errorFields names the fields that hold an error, from the outermost to the innermost.
 var errorFields = []string{"err", "error", "cause", "oidc_error.description", "oidc_error.parent"}

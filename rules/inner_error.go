@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -16,13 +17,17 @@ import (
 type innerError int
 
 const (
-	foreseen     innerError = iota // the rule was written for it, or its own words say what is wrong
-	unknownCause                   // no rule knows it, and the wrapper says only what failed
-	knownCause                     // a reason explains it, and the wrapper's rule is about other causes
+	foreseen      innerError = iota // the rule was written for it, or its own words say what is wrong
+	unknownCause                    // no rule knows it, and the wrapper says only what failed
+	knownCause                      // a reason explains it, and the wrapper's rule is about other causes
+	decidingCause                   // it is an error code or the value of a panic; see decidingReason
 )
 
 // judgeInnerError classifies the error of a line that confirms no cause of sig. r is its reason, or nil.
 func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
+	if r != nil && r == l.set.decidingReason(sig, l.Text) {
+		return decidingCause
+	}
 	if l.Error == "" || sig.Bug != nil || sig.Severity == diagnosis.Info {
 		return foreseen
 	}
@@ -45,6 +50,52 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 	return unknownCause
 }
 
+// decidingReason returns the reason for the error code or the panic in a line, if sig says only that something failed.
+// Otherwise it returns nil.
+func (s *Set) decidingReason(sig *Signature, line string) *Reason {
+	if sig.Bug != nil || sig.Severity == diagnosis.Info || s.codeReasons()[sig.ID] != nil {
+		return nil
+	}
+	r := cmp.Or(s.reasonOfCode(line), s.reasonOfSpelledCode(sig, line))
+	switch {
+	case r == nil && sig.Symptom:
+		r = s.ReasonOfPanic(line)
+	case r != nil && s.hasSpecificError(line):
+		return nil
+	}
+	if r == nil || !sig.Symptom && sig.Wrapper(line) == "" {
+		return nil
+	}
+	alone := LineContext{set: s, Text: line}
+	spellsCode := slices.ContainsFunc(sig.Texts, func(t Text) bool { return s.reasonOfCode(t.Text) == r })
+	if spellsCode || len(alone.suggestedCauses(sig)) > 0 {
+		return nil
+	}
+	return r
+}
+
+// ReasonOfPanic returns the known error that is the value of a Go panic, or nil. A passing state of the process itself,
+// such as a canceled context, is no reason: to panic on that is a bug.
+//
+//	panic: mkdir /srv/app/.zrok: permission denied
+func (s *Set) ReasonOfPanic(record string) *Reason {
+	value, isPanic := strings.CutPrefix(record, "panic: ")
+	if !isPanic || strings.HasPrefix(value, "runtime error: ") {
+		return nil
+	}
+	found, _, _ := s.findReasonText(strings.ToLower(headLine(value)))
+	if found == nil || found.text.Generic || found.Passing && found.Owner == "self" {
+		return nil
+	}
+	return found.Reason
+}
+
+// DescribePanic explains a panic by its reason. The stack trace names the program, but its paths are not the error's.
+func (s *Set) DescribePanic(r *Reason, record string, at LineContext) *Meaning {
+	at.Text, at.program = headLine(record), s.ProgramIn(record)
+	return s.Describe(nil, r, at, noValues)
+}
+
 // UnknownErrorIn returns the innermost error of a record of sig, or "" if the record wraps none or a rule knows it.
 func (s *Set) UnknownErrorIn(sig *Signature, e *event.Event) string {
 	f := ParseFailure(e)
@@ -52,7 +103,7 @@ func (s *Set) UnknownErrorIn(sig *Signature, e *event.Event) string {
 	if f.Operation != "" && (inner == "" || strings.Contains(inner, f.Error)) {
 		inner = f.Error
 	}
-	if f.Crash || len(sig.Frames) > 0 || !s.isUnknownError(sig, inner) {
+	if f.Crash || len(sig.Frames) > 0 || !s.isUnknownError(sig, inner) || s.decidingReason(sig, e.Text) != nil {
 		return ""
 	}
 	for _, m := range s.Match(e) { // sig may only trace the dial that another rule explains

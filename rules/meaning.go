@@ -100,10 +100,13 @@ func errorText(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 // that matches sig. It returns nil if there is none, if sig is about no failed operation, or if its text itself
 // states that error.
 func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
+	if r := s.decidingReason(sig, line); r != nil {
+		return r
+	}
 	if sig.Operation == "" && (sig.Bug != nil || sig.Severity == diagnosis.Info || sig.Wrapper(line) == "") {
 		return nil
 	}
-	r := s.InnermostReason(failure)
+	r, _, _ := s.findReason(strings.ToLower(failure))
 	describesOneSituation := sig.Operation == "" && len(sig.Texts) == 0 // so its own words for an error fit better
 	if r != nil && describesOneSituation && sig.mentionsReason(r, failure) {
 		return nil

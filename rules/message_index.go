@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -312,7 +313,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		return 0
 	}
 	placed := p.file != "" && strings.HasSuffix(stripLineNumber(e.File), p.file)
-	if p.file != "" && e.File != "" && !placed && p.short {
+	if p.short && p.file != "" && !placed && (e.File != "" || isOutsidePackage(e.Func, p.file)) {
 		return 0
 	}
 	if p.generic {
@@ -326,6 +327,16 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		score += 2
 	}
 	return score
+}
+
+// isOutsidePackage reports whether the name of a Go function, such as main.run, shows that it is not in a source file,
+// such as tunnel/provider.go.
+func isOutsidePackage(function, file string) bool {
+	if !strings.Contains(function, ".") || path.Ext(file) != ".go" {
+		return false
+	}
+	mayBeCommand := strings.HasPrefix(function, "main.") && strings.Contains(file, "cmd/")
+	return !mayBeCommand && !strings.Contains(function, path.Base(path.Dir(file)))
 }
 
 // genericScore is fitScore for a generic text, which any other text outscores.

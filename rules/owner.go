@@ -63,7 +63,7 @@ func (l *LineContext) chooseAdviser(c claim) adviser {
 		return bySignature
 	case c.isLocalError && l.set.RetrySettings(c.sig) == nil && slices.ContainsFunc(c.steps, repairsDamage):
 		return bySignature // a failed write leaves damage that no retry undoes
-	case !canRepair, c.inner == knownCause && presumesCause:
+	case !canRepair, c.inner == decidingCause, c.inner == knownCause && presumesCause:
 		return byReason
 	case c.reasonNamesCause && c.sig.Operation != "":
 		return byReason

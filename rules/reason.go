@@ -75,10 +75,13 @@ func newReasonIndex(list []*Reason) *reasonIndex {
 }
 
 // InnermostReason returns the innermost known error in text, or nil if there is none. In a chain such as "dialing peer:
-// dial tcp …: connection refused" the last error wins, and of those that end at the same place, the longest.
+// dial tcp …: connection refused" the last error wins, and of those that end at the same place, the longest. An error
+// code counts if there is no error in words.
 func (s *Set) InnermostReason(text string) *Reason {
-	reason, _, _ := s.findReason(strings.ToLower(text))
-	return reason
+	if reason, _, _ := s.findReason(strings.ToLower(text)); reason != nil {
+		return reason
+	}
+	return s.reasonOfCode(text)
 }
 
 // findReason returns the innermost known error in a text in lower case, or nil, and its byte range.
@@ -137,6 +140,7 @@ func (s *Set) Operation(phrase string) *Operation { return s.operations[phrase] 
 // initLazyIndexes arranges for the indexes of texts to be built on first use. Many commands need none.
 func (s *Set) initLazyIndexes() {
 	s.messages = sync.OnceValue(func() *messageIndex { return newMessageIndex(s.Signatures) })
+	s.codeReasons = sync.OnceValue(s.indexCodes)
 	s.usages = sync.OnceValue(s.findUsages)
 	s.hints = sync.OnceValue(func() *multimatch.SmallFinder { return newHintFinder(s.network.Mentions) })
 	s.reasons = sync.OnceValue(func() *reasonIndex {

@@ -69,6 +69,7 @@ signatures:
     program: controller
     texts:
       - invalid session
+    unless: [{program: zrok}]
     bug: {issue: openziti/ziti#4141, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       Sessions of non-admin clients that use legacy authentication are wrongly treated as having no policy. Dials fail
@@ -276,6 +277,7 @@ signatures:
     program: controller
     texts:
       - invalid session
+    unless: [{program: zrok}]
     bug: {issue: openziti/ziti#4125, fixed: [2.0.3, 2.1.0], since: '1.7.0', conclusive: false}
     meaning: >-
       The controller returns an existing session with a token issued for a different one, so the client retries

@@ -29,6 +29,36 @@ signatures:
         run-on: the affected host
       - confirm: Start the program, and confirm that it stays up.
 
+  - id: program-loader-missing
+    title: 'Process cannot start: its dynamic loader or interpreter is missing'
+    category: process
+    severity: critical
+    program: common
+    texts:
+      - 'cannot execute: required file not found' # bash 5.2
+      - 'bad ELF interpreter: No such file or directory' # bash on Red Hat systems
+      - 'bad interpreter: No such file or directory' # bash
+    meaning: >-
+      The file itself exists. A binary names the loader of the architecture and C library that it was built for, and a
+      script names its interpreter in its first line.
+    steps:
+      - check: Check what the file was built for, and compare it with `uname -m`.
+        command: file -L {.file|the path of the program}
+        expect: an architecture and an `interpreter` path, or a type of script.
+        run-on: the affected host
+      - case: it is a binary
+        repair: >-
+          Install the build for this architecture and C library. A build for glibc does not run on a musl system, such
+          as Alpine.
+      - case: it is a script
+        repair: Install its interpreter, and convert any CRLF line endings to LF.
+      - confirm: Start the program, and confirm that it runs.
+    samples:
+      match:
+        - '{"level":"error","msg":"bash: ./ziti: cannot execute: required file not found","time":"2026-11-22T20:02:53.424Z"}'
+      no-match:
+        - '{"level":"error","msg":"bash: ./ziti: No such file or directory","time":"2026-11-22T20:02:53.424Z"}'
+
   - id: shared-library-too-old
     title: 'Process cannot start: the C library (glibc) is too old'
     category: process

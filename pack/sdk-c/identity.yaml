@@ -9,6 +9,8 @@ signatures:
     severity: error
     program: edge-tunnel
     operation: load an identity
+    when:
+      - {func: load_config_file, level: error} # ziti-sdk-c/library/config.c: the path, and why it cannot be read
     texts:
       - 'identity[%s] failed to load: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
       - 'tls->set_own_cert(tls, pk, c) => %s' # ziti-sdk-c/library/ziti.c
@@ -25,10 +27,11 @@ signatures:
       path:
         - {field: msg, regex: 'identity\[([^\]]*[/\\][^\]]+)\] failed to load'}
         - {field: msg, regex: identifier=(.+)$}
+        - {field: text, regex: 'load_config_file\(\) ([^{].*) - '}
       # chown must not get a path outside the package's directory.
       file: {field: msg, regex: 'identity\[(/opt/openziti/etc/identities/[^/\]]+\.json)\] failed to load'}
     harmless-note: '`file no longer exists` is expected after you remove an identity.'
-    meaning: The tunneler keeps running, but cannot intercept or host the services of an identity that is not loaded.
+    meaning: A tunneler cannot intercept or host the services of an identity that is not loaded.
     resolved-meaning: 'The identity was not loaded, so the tunneler ran without its services.'
     causes:
       - id: no-such-file
@@ -125,7 +128,10 @@ signatures:
         run-on: the client
     samples:
       match:
+        - '(77)[        0.007]   ERROR ziti-sdk:config.c:37 load_config_file() /var/lib/ziti/gw.json - no such file or directory'
         - '(77)[        0.020]   ERROR ziti-sdk:ziti.c:563 ziti_start_internal() ztx[1] failed to create channel TLS context: configuration is invalid'
+      no-match:
+        - '(77)[        0.007]   DEBUG ziti-sdk:config.c:69 ziti_load_config() trying to load config from file[/var/lib/ziti/gw.json]'
 
   - id: client-certificate-not-renewed
     title: Client failed to renew its certificate

@@ -151,6 +151,7 @@ signatures:
     operation: dial a service
     texts:
       - 'no edge routers connected in time: %s' # sdk-golang/ziti/ziti.go, from 1.5.0
+      - no edge routers connected in time # sdk-golang/ziti/ziti.go, before 1.5.0
       - no edge routers available, refresh yielded no new edge routers # sdk-golang/ziti/ziti.go
       - 'no edge routers available, refresh errored: %s' # sdk-golang/ziti/ziti.go
       - no edge routers available # sdk-golang/ziti/ziti.go

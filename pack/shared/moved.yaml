@@ -25,6 +25,7 @@ moved:
     texts:
       - 'error loading advertiseAddress for [ctrl/options'
       - 'for [ctrl/options/advertiseAddress'
+  - {from: identity-never-loads, to: identity-not-loaded, texts: ['load_config_file']}
   - {from: advisor-common-routers-offline, to: common-edge-routers-offline}
   - {from: advisor-identity-without-router, to: policies-assign-no-common-router, texts: ['problem=identity']}
   - {from: advisor-no-common-router, to: policies-assign-no-common-router, texts: ['problem=pair']}

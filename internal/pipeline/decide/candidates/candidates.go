@@ -194,7 +194,7 @@ func stackHeaders(s *finding.Scope, best map[event.Position]*rules.Signature) ma
 func fromUnknown(s *finding.Scope) []*finding.Candidate {
 	var all []*finding.Candidate
 	for i := range s.Unknown {
-		if g := &s.Unknown[i]; !rules.IsStackDump(g.Text) {
+		if g := &s.Unknown[i]; !rules.IsStackDump(g.Text) && !wrapsException(s, g) {
 			c := newCandidate(s, finding.Unknown, g.ID())
 			c.Unknown = g
 			c.Lines = g.Ends()
@@ -208,4 +208,21 @@ func fromUnknown(s *finding.Scope) []*finding.Candidate {
 			a.First.Compare(b.First.Time), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
 	})
 	return all
+}
+
+// wrapsException reports whether g is an exception whose cause is the next unknown message. Only the last cause says
+// what is wrong.
+func wrapsException(s *finding.Scope, g *rules.UnknownGroup) bool {
+	const maxFrames = 200
+	if !g.Loose {
+		return false
+	}
+	distance, isCause := maxFrames, false
+	for i := range s.Unknown {
+		next := &s.Unknown[i]
+		if n := next.Line - g.Line; next.Source == g.Source && n > 0 && n < distance {
+			distance, isCause = n, rules.IsExceptionCause(next.Text)
+		}
+	}
+	return isCause
 }

@@ -222,9 +222,20 @@ func adoptPrecedingReason(c *finding.Linked, dropped []*finding.Linked) {
 			before = append(before, f.Lines[0])
 		}
 	}
+	givesReason := func(m, next *event.Match) bool {
+		return next.Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil
+	}
 	for _, m := range before {
-		if c.Preceding == nil && c.Lines[0].Follows(m) && c.Scope.Rules.InnermostReason(m.Text) != nil {
+		if c.Preceding == nil && givesReason(m, c.Lines[0]) {
 			c.Preceding = m
 		}
+	}
+	if c.Preceding != nil || len(c.Lines) < 2 {
+		return
+	}
+	// A library logs the error, and then its caller logs only that the call failed.
+	inner, outer := c.Lines[len(c.Lines)-2], c.LastLine()
+	if givesReason(inner, outer) && c.Scope.Rules.InnermostReason(outer.Text) == nil {
+		c.Preceding = inner
 	}
 }
