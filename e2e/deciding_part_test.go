@@ -24,6 +24,10 @@ func TestAnswer_ReadsTheDecidingPart(t *testing.T) {
 		"panic on a denial":         {"panic: mkdir /srv/.zrok: permission denied" + stack, "owner", "probably a bug"},
 		"panic on a user":           {"panic: user: unknown userid 1200" + stack, "passwd 1200", "probably a bug"},
 		"panic with a generic word": {"panic: send on closed channel" + stack, "probably a bug", "connection"},
+		"zrok status with a known message": {
+			`[POST /share/name][409] createShareNameConflict "names limit reached; cannot reserve additional names"`,
+			"zrok-name-limit-reached", "already exists",
+		},
 		"last cause": {
 			"java.lang.IllegalStateException: no context\n\tat org.openziti.Ziti.newContext(Ziti.kt:60)\n" +
 				"Caused by: java.io.IOException: no store\n\t... 2 more\n" +

@@ -32,7 +32,7 @@ clues:
     "111": ECONNREFUSED (connection refused)
     "113": EHOSTUNREACH (no route to host)
   routine: # functions and messages that are no clue to an incident, although they are rare and have no rule
-    raft-housekeeping: 'raft already bootstrapped|acting as leader|\(\*Raft\)\.(?:takeSnapshot|compactLogs)|\(\*FileSnapshot(?:Store|Sink)\)|\(\*BoltDbFsm\)\.Snapshot'
+    raft-housekeeping: 'raft already bootstrapped|pre-vote successful|acting as leader|\(\*Raft\)\.(?:takeSnapshot|compactLogs)|\(\*FileSnapshot(?:Store|Sink)\)|\(\*BoltDbFsm\)\.Snapshot'
     raft-mesh: '(?:establish\w+ new|connect msg to|connect request from) raft peer|invoking raft connect|raft peer connection (?:sent|return)'
     connections: '(?i)\bdialing\b|\breconnect|\bconnecting\b| (?:dis)?connected$|\] connected to controller|status is OK$|attempting to switch endpoint|switching to endpoint'
     posture: first run or potential controller restart detected

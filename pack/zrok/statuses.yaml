@@ -19,7 +19,7 @@ clues:
 reasons:
   - id: zrok-status-unauthorized
     summary: 401 Unauthorized
-    texts: ['[DELETE /unaccess][401] unaccessUnauthorized']
+    texts: [{text: '[DELETE /unaccess][401] unaccessUnauthorized', at-end: true}]
     owner: operator
     meaning: The zrok controller is reachable, but does not authorize the request for this token.
     causes:
@@ -45,7 +45,7 @@ reasons:
 
   - id: zrok-status-not-found
     summary: 404 Not Found
-    texts: ['[DELETE /unaccess][404] unaccessNotFound']
+    texts: [{text: '[DELETE /unaccess][404] unaccessNotFound', at-end: true}]
     owner: operator
     meaning: The zrok controller cannot find what the request names, or does not have this API.
     steps:
@@ -60,7 +60,7 @@ reasons:
 
   - id: zrok-status-conflict
     summary: 409 Conflict
-    texts: ['[409] createShareNameConflict']
+    texts: [{text: '[409] createShareNameConflict', at-end: true}]
     owner: operator
     meaning: The request conflicts with something that already exists on this zrok instance, possibly in another account.
     steps:
@@ -72,7 +72,7 @@ reasons:
 
   - id: zrok-status-invalid
     summary: the request is invalid
-    texts: ['[POST /invite][400] inviteBadRequest']
+    texts: [{text: '[POST /invite][400] inviteBadRequest', at-end: true}]
     owner: operator
     meaning: The zrok controller rejects a value in the request, or the request does not fit the current state.
     steps:
@@ -81,7 +81,7 @@ reasons:
 
   - id: zrok-status-unavailable
     summary: the zrok API is unavailable
-    texts: ['[502] pingBadGateway']
+    texts: [{text: '[502] pingBadGateway', at-end: true}]
     owner: target
     passing: true
     meaning: >-
