@@ -417,3 +417,5 @@ diagnoses:
           - {see: tunneler-sdk-initialized, at: node, as: sdk, before: wait, within: {of: wait, from: -10s, to: 0s}}
           - {absent: tunneler-dns-range-set, at: node, after: sdk}
           - {absent: [identity-loaded, identity-not-loaded, client-reached-controller], at: node, after: sdk}
+          # Only a loaded identity sends requests.
+          - {absent: [client-controller-unreachable, client-login-lost], at: node, after: wait}
