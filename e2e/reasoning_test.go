@@ -345,7 +345,7 @@ func TestReasoning_UnassignedRouterIsAlwaysThePolicy(t *testing.T) {
 		"er2": {"07:00 router-starts er2", "08:30 router-runs"},
 	}}
 	d := firstFinding(t, f.files(t, readRowFile[string](t, "messages")))
-	if !strings.HasSuffix(d.Headline, ": no policy allows one") || slices.ContainsFunc(d.Remediation, startsRouter) {
+	if !strings.HasPrefix(d.Headline, "No policy gives ") || slices.ContainsFunc(d.Remediation, startsRouter) {
 		t.Errorf("%s\n%+v", d.Headline, d.Remediation)
 	}
 }

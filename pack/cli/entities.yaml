@@ -103,7 +103,9 @@ signatures:
       - id: must-validate-then
         cause: The config lacks a property that its type's schema requires in combination with the others.
         if: {text: [Must validate "then" as "if" was valid, Must validate "else" as "if" was not valid]}
-      - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
+      - cause: The data lacks the required property that the error names.
+        if: {text: [' is required'], not-text: [as "if" was]}
+      - cause: The data violates the schema, for example because a property has the wrong type.
         check: look at `schema` in `ziti edge list config-types -j 'name="<type>"'`.
         if:
           not-text: [jwksEndpoint, as "if" was, exceeds the maximum accepted size, pagination, content type supplied,

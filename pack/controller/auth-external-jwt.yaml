@@ -148,6 +148,8 @@ signatures:
         check: run `ziti edge list auth-policies`.
         confirmed-by: [primary external jwt processing failed on authentication policy]
         after: [write-authentication-policy]
+      - cause: The token's key ID (`kid`) is not among the signing keys that the controller has for that issuer.
+        if: {text: ['] not found for issuer']}
       - cause: The identity is disabled, for example after too many failed password attempts.
         check: the error contains `is disabled`.
       - cause: The controller could not fetch the provider's JWKS.
@@ -303,6 +305,7 @@ signatures:
       Authentication through this provider failed for tokens whose signing key the controller had not cached.
     causes:
       - cause: The controller could not connect to the provider.
+        headline: 'Controller cannot connect to identity provider {servers} to load its JWKS: {error}'
         check: request the JWKS URL with `curl` on the controller's host.
         confirmed-by: [dial tcp, no such host, Client.Timeout, context deadline exceeded]
       - cause: The provider's TLS certificate is not trusted by the system CA store on the controller's host.

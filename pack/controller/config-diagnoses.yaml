@@ -143,8 +143,7 @@ diagnoses:
     severity: critical
     summary: '{node} did not start because `ctrl.options.advertiseAddress` is missing.'
     cause: >-
-      A clustered controller needs this setting so that its peers can reach it. Versions 1.4 to 1.8 require it on any
-      controller that has `ctrl.options`.
+      Every clustered controller needs this setting, as does any controller with `ctrl.options` in versions 1.4 to 1.8.
     resolved-summary: '{node} did not start because `ctrl.options.advertiseAddress` was missing. It has since started.'
     remedy:
       - repair: >-

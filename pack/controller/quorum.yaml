@@ -344,7 +344,7 @@ diagnoses:
     severity: warning
     ends-with-activity: true
     summary: '{member-losses} {voter-count}'
-    cause: A missing member serves no routers or clients, and catches up when it returns.
+    cause: A missing member serves no routers or clients, and receives no updates.
     causes:
       - {id: restart-required, if: {text: [restart required]}}
       - {id: no-version, if: {text: [no version header supplied]}}

@@ -112,6 +112,7 @@ signatures:
     causes:
       - id: polkit-rule-missing
         cause: No working polkit rule allows the tunneler's user to change the DNS settings.
+        headline: '{subject|Tunneler} cannot register its nameserver with systemd-resolved: no polkit rule allows it'
         check: run `ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d`.
         confirmed-by: [interactive authentication required, access denied]
       - id: access-not-permitted

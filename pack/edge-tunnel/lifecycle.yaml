@@ -104,13 +104,15 @@ signatures:
     meaning: >-
       The service left the list of those that the identity's policies allow, so the tunneler stopped intercepting or
       hosting it.
-    resolved-meaning: The tunneler did not intercept or host the service until it regained access.
+    resolved-meaning: >-
+      The service was removed from the identity's service list, so the tunneler did not intercept or host it until it
+      was listed again.
     causes:
       - cause: A policy or role attribute changed.
         check: run `ziti edge policy-advisor identities <identity> -q`, and look for the service.
       - cause: The service was deleted.
         check: look for it in `ziti edge list services 'limit none'`.
-      - cause: The identity was disabled or the tunneler is stopping, if all services disappear together.
+      - cause: The identity was disabled or the tunneler was stopping, if all services disappeared together.
     steps:
       - check: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q

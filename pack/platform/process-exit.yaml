@@ -313,7 +313,7 @@ diagnoses:
     severity: critical
     summary: >-
       The panic occurred in {end.crash.function|the function at the top of the stack trace}.
-    cause: This is probably a bug in {end.product|the program}, and may be fixed in a later version.
+    cause: This is probably a bug in {end.product|the program}.
     causes:
       - {id: zrok, if: {text: [zrok]}}
     remedy:

@@ -18,7 +18,7 @@ signatures:
       The identity had neither a certificate nor a valid external JWT, so it received no services until it could
       authenticate.
     causes:
-      - cause: The browser login was never completed, or its token has expired.
+      - cause: The browser login was never completed, or its token expired.
       - cause: The identity was added by controller URL, so it always requires a browser login.
     steps:
       - repair: Log in through the browser; desktop clients have a button next to the identity.

@@ -43,6 +43,7 @@ signatures:
       - cause: The file is corrupt, empty or not an identity file.
       - id: set-own-cert
         cause: The private key does not match the certificate.
+        headline: '{subject|Tunneler} cannot load an identity: private key does not match the certificate'
         if: {text: [set_own_cert]}
       - id: keychain
         cause: The private key cannot be loaded from a keychain, for example because another host or user holds it.

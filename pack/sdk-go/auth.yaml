@@ -377,7 +377,7 @@ signatures:
   - id: no-edge-router-for-identity
     title: No edge router is assigned to the identity and service
     layer: edge
-    headline: 'No edge router is available to {subject} for {services|a service}: no policy allows one'
+    headline: 'No policy gives {subject} an edge router for {services|the requested service}'
     resolved-headline: 'No edge router was available to {subject} for {duration}'
     category: tunnel
     severity: error
@@ -389,8 +389,8 @@ signatures:
       - {msg: {is: NO_EDGE_ROUTERS_AVAILABLE}}
     # IsSharedEdgeRouterPresent in controller/model/edge_router_manager.go reads only the policies' links.
     meaning: >-
-      The policies give the identity and the service no edge router in common, so the identity cannot dial or host the
-      service. Despite its wording, this error does not depend on whether a router is online.
+      An identity can dial or host a service only through an edge router that the policies assign to both of
+      them. Despite its wording, this error does not depend on whether a router is online.
     resolved-meaning: The policies gave the identity and the service no edge router in common.
     causes:
       - cause: No edge router policy gives the identity one of the service's routers.

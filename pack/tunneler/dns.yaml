@@ -143,6 +143,7 @@ signatures:
     program: tunnel
     texts: # no operation: the inner error adds nothing
       - 'system resolver test failed: %s' # tunnel/dns/dns_linux.go
+      - 'system resolver test failed: %s: no such host' # tunnel/dns/dns_linux.go, with the error of Go's resolver
     harmless-note: >-
       This is harmless on a gateway that serves only other hosts. It is also expected on Windows and macOS before
       1.4.0, which ran this Linux-only test.

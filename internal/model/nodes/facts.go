@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"zlog/internal/data/event"
@@ -51,12 +52,17 @@ func ExtendFact(f *event.Match, until time.Time) {
 	}
 }
 
+// formatOffset omits the units that are zero, as in "-1h". time.ParseDuration can read the result.
+func formatOffset(offset time.Duration) string {
+	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(offset.Round(100 * time.Millisecond).String())
+}
+
 // addClockSkewFacts adds the fact clock-skew: a node's clock jumped while it ran, or is off by more than two seconds. A
 // multiple of 15 minutes is a time zone and does not count. The fact lasts for as long as Raft entries measure it.
 func (s *Set) addClockSkewFacts() {
 	for _, n := range s.Nodes {
 		offset, line := cmp.Or(n.Jump.By, n.Skew.By, n.Offset), n.FirstStartup()
-		captures := Fields("offset", offset.Round(100*time.Millisecond).String(), "pairs", strconv.Itoa(n.Pairs))
+		captures := Fields("offset", formatOffset(offset), "pairs", strconv.Itoa(n.Pairs))
 		if n.Jump.By != 0 {
 			captures, line = append(captures, Fields("line", strconv.Itoa(n.Jump.Line))...), n.Jump.Before
 		}

@@ -160,7 +160,7 @@ func (c Clock) otherOccurrenceNotes(d *diagnosis.Diagnosis) (out []string) {
 		}
 		if !d.PlacesDiffer {
 			if isRelapse && o.Status == diagnosis.Resolved && o.Until.Before(d.From.Time) {
-				out = append(out, "Earlier, from "+c.period(o.From, o.Until)+": "+EnsurePeriod(d.Title))
+				out = append(out, "The same problem occurred earlier, from "+c.period(o.From, o.Until)+".")
 			}
 			continue
 		}

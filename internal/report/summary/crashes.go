@@ -115,7 +115,11 @@ func (a *Answer) isInMemberTable(crash diagnosis.Crash) bool {
 
 // describeCrash returns a sentence that dates a crash and quotes its line.
 func (a *Answer) describeCrash(crash diagnosis.Crash, nodes []diagnosis.Node) string {
-	what := diagnosis.CapitalizeThisNode(diagnosis.Mention(nodes, crash.Node)) + " " + crashVerbs[crash.Kind]
+	who := crash.Node
+	if diagnosis.Mention(nodes, who) == diagnosis.ThisNode {
+		who = "The process"
+	}
+	what := who + " " + crashVerbs[crash.Kind]
 	when := a.Clock.At(crash.At)
 	if when != "" && crash.Untimed {
 		when = " after " + when

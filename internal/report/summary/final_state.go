@@ -13,7 +13,7 @@ func (a *Answer) describeTooEarly(r *diagnosis.Result) {
 	about := ForFinding(r, &r.Inconclusive[0])
 	a.Finding, a.Evidence = about.Finding, about.Evidence
 	a.Headline = "Too early to tell: " + about.Headline
-	a.Explanation = paragraph(append(a.openFailureNotes(r), a.Finding.Cause)...)
+	a.Explanation = paragraph(about.withoutQuotation(), paragraph(a.openFailureNotes(r)...), a.Finding.Cause)
 	a.Steps = []diagnosis.Step{
 		{Do: "Retry what failed, and run zlog again on logs that reach " + a.Clock.At(r.RecheckAt) + " or later."},
 		{Do: "If you cannot wait, check the possible causes.", Command: "zlog rules show " + a.Finding.ID},

@@ -69,6 +69,9 @@ func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) {
 	// An excerpt lacks the rest of its log, whereas only time can settle these lines.
 	d.Cause, d.Remediation = "The logs end too soon to show whether this is an outage.", []diagnosis.Step{}
 	d.Headline = "" // "too early to tell" is its only hedge
+	if reason := c.Scope.Rules.InnermostReason(lines[len(lines)-1].Text); reason != nil {
+		d.Summary, d.Quotation = reason.Meaning.Get(), "" // the title already says what failed
+	}
 	r.Inconclusive = append(r.Inconclusive, d)
 	settled := event.Later(lines[0].At.Add(health.DefaultLimit), c.Scope.History.End().Add(health.RetryGap))
 	r.RecheckAt.Time = event.Later(r.RecheckAt.Time, settled.Truncate(time.Minute).Add(time.Minute))

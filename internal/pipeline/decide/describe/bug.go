@@ -43,7 +43,7 @@ func noteResemblingBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 		if len(sig.Frames) == 0 {
 			continue
 		}
-		d.Summary += " The stack trace resembles that of " + diagnosis.LowerFirstWord(sig.AsPossibleCause().Cause) + "."
+		addAside(d, "The stack trace resembles that of "+diagnosis.LowerFirstWord(sig.AsPossibleCause().Cause)+".")
 		textutil.AppendUnique(&d.References, sig.Bug.URL())
 	}
 }

@@ -86,7 +86,7 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	}
 	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
-	d.Summary, d.Quotation = textutil.AppendSentence(logged, rules.Fill(meaning, line.Capture)), ""
+	d.Summary, d.Quotation, d.Aside = textutil.AppendSentence(logged, rules.Fill(meaning, line.Capture)), "", ""
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	subject := func(name string) string {

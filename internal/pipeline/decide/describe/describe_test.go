@@ -103,7 +103,7 @@ func TestFindings_Repetition(t *testing.T) {
 		r.Count, r.From, r.Last = 8, minute(0), cmp.Or(r.Last, minute(5))
 		c.Pattern, c.Recurrence = pattern, &r
 		describeRepetition(&d, c)
-		return show(d.Summary)
+		return show(d.Aside)
 	}
 	about := func(captures ...string) finding.Recurrence {
 		return finding.Recurrence{Subject: "x", Captures: captures}
@@ -127,7 +127,7 @@ func TestFindings_Repetition(t *testing.T) {
 		{"a late success", summary("no-host", frequent, finding.Recurrence{Last: minute(10), NextSuccess: minute(60)}, resolved),
 			"The outage may have lasted until the next request, which succeeded at 2026-11-22T20:00:00Z."},
 		{"silence between dials", summary("no-host", frequent, none, occurring(0, 100)), "The first occurrence may have lasted longer, because no request shows when it ended."},
-		{"also a consequence", summary("no-host", frequent, none, func(c *finding.Linked) { c.AlsoFollows = true }), "It also occurred as part of another incident."},
+		{"also a consequence", summary("no-host", frequent, none, func(c *finding.Linked) { c.AlsoFollows = true }), "The same failure was also part of another incident."},
 	})
 }
 

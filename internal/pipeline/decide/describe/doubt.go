@@ -11,6 +11,8 @@ import (
 	"zlog/rules"
 )
 
+const needsLongerLog = "A longer log would show whether this persisted."
+
 // describeDoubt says what the lines of an excerpt mean, and when they are harmless.
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	last := c.LastLine()
@@ -41,7 +43,7 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Headline = textutil.PastTense(d.Title) + " (a retry succeeded)"
 		return
 	case !isNotice:
-		d.Cause = strings.TrimSpace(d.Cause + " A longer log would show whether this persisted.")
+		d.Cause = strings.TrimSpace(d.Cause + " " + needsLongerLog)
 	}
 	if c.Signature.HarmlessNote != "" && !endsInExit(c) {
 		d.Headline = d.Title + " (may be harmless)"

@@ -35,7 +35,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	if summary != d.Summary {
-		d.Summary, d.Quotation = upperKind(rules.Fill(agree(summary, faultLists(c)), value)), ""
+		d.Summary, d.Quotation, d.Aside = upperKind(rules.Fill(agree(summary, faultLists(c)), value)), "", ""
 	}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{

@@ -27,13 +27,6 @@ func describeSides(c *finding.Linked, keep string) string {
 	}
 	sides := slices.Concat([]string{keep}, foreign)
 	sentences = append(sentences, compareHistories(c, sides))
-	for _, name := range foreign {
-		if removal := h.Removal(name); removal != nil && removal.At.After(c.From.Time) {
-			sentences = append(sentences, fmt.Sprintf(
-				"%s was removed from the cluster at %s, but still has its own data.",
-				name, removal.At.UTC().Format(time.RFC3339)))
-		}
-	}
 	for _, name := range sides {
 		switch since := h.LeaderlessSince(name); {
 		case since.IsZero():
@@ -68,7 +61,7 @@ func compareHistories(c *finding.Linked, names []string) string {
 	for _, name := range names[1:] {
 		others = append(others, textutil.Thousands(indexes[name])+" on "+name)
 	}
-	return fmt.Sprintf("%s had %s writes before they met: its Raft index was %s, against %s.",
+	return fmt.Sprintf("%s had %s writes of its own (Raft index %s, against %s).",
 		names[0], textutil.Plural(len(others), "more", "the most"),
 		textutil.Thousands(indexes[names[0]]), textutil.And(others))
 }

@@ -72,7 +72,7 @@ func TestFindings_Headline(t *testing.T) {
 		{"an unknown error has its own", headline("failed 0", asUnknown), ""},
 		{"an exhausted resource is named", headline("notice 0 | no space left"), "Failure: disk full (c1)"},
 		{"only once", headline("failed 0 | no space left"), "Failure: disk full (c1)"},
-		{"a confirmed mistake in the configuration", headline(typo, quorum), "No quorum: typo"},
+		{"a confirmed mistake in the configuration", headline(typo, quorum), "No quorum (typo)"},
 		{"an unconfirmed one", headline("failed 0 | bad address", quorum), "No quorum"},
 		{"a rule with a layer has its cause", headline(typo, asRule("api")), "Fault (c1)"},
 		{"a user's steps do not yield to the mistake", stepsOf(typo, quorum, incident()), "Repair."},

@@ -62,7 +62,7 @@ func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
 // memberValue returns the placeholders that count the members of a trouble:
 //
 //	missing-members   ctrl3 is stopped and ctrl4 is unreachable
-//	member-losses     ctrl4 became unreachable at 10:39. ctrl3 shut down at 11:34.
+//	member-losses     ctrl4 became unreachable at 10:39, and ctrl3 shut down at 11:34.
 //	voter-count       2 of 4 voters are missing, and quorum requires 3.
 func memberValue(c *finding.Linked, name string) string {
 	t := c.Trouble()
@@ -112,22 +112,22 @@ func describeMissing(members []*cluster.Status, past bool) string {
 	return textutil.And(clauses)
 }
 
-// lossSentences say how members were lost, given their names and the time.
-var lossSentences = map[diagnosis.MemberState]string{
-	diagnosis.MemberStopped:  "%s shut down at %s.",
-	diagnosis.MemberCrashed:  "%s exited without a clean shutdown at %s.",
-	diagnosis.MemberExited:   "%s exited to load a Raft snapshot at %s.",
-	diagnosis.MemberStalled:  "%s hung at %s.",
-	diagnosis.MemberRefusing: "%s began to refuse connections at %s.",
-	diagnosis.MemberSilent:   "%s became unreachable at %s.",
+// lossClauses say how members were lost, given their names and the time.
+var lossClauses = map[diagnosis.MemberState]string{
+	diagnosis.MemberStopped:  "%s shut down at %s",
+	diagnosis.MemberCrashed:  "%s exited without a clean shutdown at %s",
+	diagnosis.MemberExited:   "%s exited to load a Raft snapshot at %s",
+	diagnosis.MemberStalled:  "%s hung at %s",
+	diagnosis.MemberRefusing: "%s began to refuse connections at %s",
+	diagnosis.MemberSilent:   "%s became unreachable at %s",
 }
 
-// describeLosses tells how each member was lost, in order. Those that went in the same second share a sentence.
+// describeLosses tells how each member was lost, in order. Those that went in the same second share a clause.
 func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 	members, at := t.Members, t.Snapshot.At
 	lost := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return !st.State.IsAway() })
 	slices.SortStableFunc(lost, func(a, b *cluster.Status) int { return a.Since.Compare(b.Since) })
-	var sentences []string
+	var clauses []string
 	for len(lost) > 0 {
 		first, n := lost[0], 1
 		for n < len(lost) && lost[n].State == first.State && lost[n].HasLog == first.HasLog &&
@@ -136,36 +136,47 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 			n++
 		}
 		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
-		sentence := fmt.Sprintf(lossSentences[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
+		clause := fmt.Sprintf(lossClauses[first.State], names, lost[n-1].Since.UTC().Format(time.RFC3339))
 		wasSeen := slices.ContainsFunc(lost[:n], (*cluster.Status).WasSeen)
 		switch loop := first.CrashLoopAt(at); {
 		case loop != nil:
-			sentence = fmt.Sprintf("%s crashed %s times, starting at %s.",
+			clause = fmt.Sprintf("%s crashed %s times, starting at %s",
 				names, textutil.Thousands(loop.Count), loop.Since.UTC().Format(time.RFC3339))
 		case first.Since.Sub(logsBegin) <= raftlog.MaxDetectionTime && !wasSeen:
-			sentence = fmt.Sprintf("%s %s already missing when the logs begin.", names, be(n, true))
+			clause = fmt.Sprintf("%s %s already missing when the logs begin", names, be(n, true))
 		case first.State == diagnosis.MemberSilent && first.HasLog && first.LastSeen.IsZero():
-			sentence = strings.TrimSuffix(sentence, ".") + textutil.Plural(n,
-				", and logged nothing meanwhile, so it was stalled or cut off.",
-				", and logged nothing meanwhile, so they were stalled or cut off.")
+			clause += textutil.Plural(n,
+				", and logged nothing meanwhile, so it was stalled or cut off",
+				", and logged nothing meanwhile, so they were stalled or cut off")
 		case first.State == diagnosis.MemberSilent && first.HasLog:
-			sentence = strings.TrimSuffix(sentence, ".") +
-				textutil.Plural(n, ", and has logged nothing since.", ", and have logged nothing since.")
+			clause += textutil.Plural(n, ", and has logged nothing since", ", and have logged nothing since")
 		}
-		sentences = append(sentences, sentence)
+		clauses = append(clauses, clause)
 		lost = lost[n:]
 	}
 	running := slices.DeleteFunc(slices.Clone(members), func(st *cluster.Status) bool { return st.State.IsAway() })
 	if len(running) > 0 {
-		sentence := fmt.Sprintf("%s %s running, but the other members could not connect",
+		clause := fmt.Sprintf("%s %s running, but the other members could not connect",
 			listNames(cluster.Names(running)), be(len(running), past))
 		since := running[0].UnreachableSince()
 		if len(running) == 1 && since.Sub(logsBegin) > raftlog.MaxDetectionTime {
-			sentence += " from " + since.UTC().Format(time.RFC3339) + " on"
+			clause += " from " + since.UTC().Format(time.RFC3339) + " on"
 		}
-		sentences = append(sentences, sentence+".")
+		clauses = append(clauses, clause)
 	}
-	return strings.Join(sentences, " ")
+	return joinClauses(clauses)
+}
+
+// joinClauses makes one sentence of independent clauses, or returns "" if there are none.
+func joinClauses(clauses []string) string {
+	hasComma := func(clause string) bool { return strings.Contains(clause, ",") }
+	switch {
+	case len(clauses) == 0:
+		return ""
+	case len(clauses) == 2 && !slices.ContainsFunc(clauses, hasComma):
+		return clauses[0] + ", and " + clauses[1] + "."
+	}
+	return strings.Join(clauses, "; ") + "."
 }
 
 // describeShortfall counts the voters of a cluster that has too few.

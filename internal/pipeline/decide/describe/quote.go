@@ -77,10 +77,15 @@ func quoteUnknownError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagno
 	d.Error = unknown
 }
 
-// openWithQuotation puts the quotation of d before its summary, which must be complete.
-func openWithQuotation(d *diagnosis.Diagnosis) {
-	if d.Quotation != "" {
-		d.Unquoted, d.Summary = d.Summary, strings.TrimSpace(d.Quotation+" "+d.Summary)
+// addAside adds sentences that would come between a failure and its cause if the summary had them.
+func addAside(d *diagnosis.Diagnosis, sentences string) {
+	d.Aside = strings.TrimSpace(d.Aside + " " + sentences)
+}
+
+// completeSummary puts the quotation of d before its summary, and the aside after it.
+func completeSummary(d *diagnosis.Diagnosis) {
+	if d.Quotation != "" || d.Aside != "" {
+		d.Unquoted, d.Summary = d.Summary, strings.TrimSpace(d.Quotation+" "+d.Summary+" "+d.Aside)
 	}
 }
 

@@ -26,7 +26,7 @@ func describeSettled(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.
 		case text.Headline != "":
 			isTold = true
 			d.Fault, d.Headline, d.Cause = text.Label(), rules.Fill(text.Headline, value), ""
-			d.Summary, d.Quotation = rules.Fill(text.Summary, value), ""
+			d.Summary, d.Quotation, d.Aside = rules.Fill(text.Summary, value), "", ""
 			d.Alternatives = []diagnosis.AlternativeCause{}
 			advice.Settled = &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: evidenceContext(d, c, nodes)}
 		}

@@ -38,7 +38,7 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.L
 			}
 			t.Count += m.Count
 			t.Last.Time = event.Later(t.Last.Time, m.LastAt)
-			t.Covered = t.Covered && isCovered(s, at, quoted)
+			t.Covered = t.Covered && isCovered(r, s, at, quoted)
 			if diagnosis.IncidentAt(incidents, m.At) != nil {
 				during[t.ID] += m.Count
 			}
@@ -65,8 +65,8 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.L
 }
 
 // isCovered reports whether the line of s.Matches[i] also matches a signature that says more; see Signature.Covered.
-// The matches of one line are adjacent.
-func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
+// The matches of one line are adjacent, unless one of them was counted as a repeat of an earlier line.
+func isCovered(r *diagnosis.Result, s *finding.Scope, i int, quoted map[string]bool) bool {
 	m := s.Matches[i]
 	isBug := s.Rules.Signature(m.Signature).Bug != nil
 	for _, step := range []int{-1, 1} {
@@ -76,6 +76,19 @@ func isCovered(s *finding.Scope, i int, quoted map[string]bool) bool {
 			if quoted[other.ID] || isBug && isOrdinaryProblem {
 				return true
 			}
+		}
+	}
+	return m.Count == 1 && isEvidence(r, s, m)
+}
+
+// isEvidence reports whether a finding quotes the line of m for one of the signatures that matched in s.
+func isEvidence(r *diagnosis.Result, s *finding.Scope, m *event.Match) bool {
+	isLine := func(e diagnosis.Evidence) bool {
+		return e.Source == m.Source && e.Line == m.Line && len(s.Of(e.Signature)) > 0
+	}
+	for i := range r.Diagnoses {
+		if slices.ContainsFunc(r.Diagnoses[i].Evidence, isLine) {
+			return true
 		}
 	}
 	return false
