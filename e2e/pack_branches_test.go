@@ -56,8 +56,9 @@ func recipeBranch(t *testing.T, id, version, installation string) []diagnosis.St
 func TestQuorumRecovery_AsksForWhatIsUnknown(t *testing.T) {
 	t.Parallel()
 	const both, procedure = `without-quorum --ziti-version <version> --installation <type>`, `snapshot-db`
-	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), both, procedure)
-	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation <type>`, procedure)
+	// The other steps of this plan assume the package.
+	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "")), `without-quorum --ziti-version <version> --installation package`, procedure)
+	checkText(t, stepsText(quorumRecovery(t, "v2.0.3", "")), `--ziti-version 2.0.3 --installation package`, procedure)
 	checkText(t, stepsText(quorumRecovery(t, "v0.0.0", "docker")), `--installation docker --ziti-version <version>`, procedure)
 	for _, subject := range []string{leaderless, "leaderless-threshold", "recipe-recover-without-quorum"} {
 		_, out, _ := runZlog(t, "", "explain", subject)

@@ -22,7 +22,7 @@ func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
 		p.ruleText(proc.Summary)
 		p.blank()
 		p.step("  ", summary.Item{
-			Text:    "The steps depend on your deployment." + summary.ExplainType(missing...),
+			Text:    "The steps depend on your deployment." + summary.ExplainBlanks(missing...),
 			Command: "zlog rules show " + proc.ID + proc.Flags + " " + strings.Join(missing, " "),
 		}, map[string]bool{})
 		return p.flush(w, o)

@@ -158,13 +158,14 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
       - cause: By the controller's clock, the token is outside its validity period.
         confirmed-by: [token is expired, used before issued]
+      - {id: key-unknown, if: {text: [token is unverifiable]}}
     steps:
       - investigate: Find the reason in the `error` field.
         for: error-unknown
       - check: >-
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
-        command: ziti ops verify ext-jwt-signer oidc {.signer|the signer name} --controller-url {.url|the URL} --authenticate
+        command: ziti ops verify ext-jwt-signer oidc {.signer|the signer name} --controller-url {.url|the HTTPS address of the controller} --authenticate
         expect: the token's issuer, audience and claims.
         run-on: a host with a browser
         versions: '>=1.5'
@@ -178,15 +179,15 @@ signatures:
         repair: Correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
         warning: verify who owns this ID; they gain this identity's access. Its old external ID stops working.
-        for: not claim-missing or wrong-audience or signer-not-allowed
+        for: not claim-missing or wrong-audience or signer-not-allowed or key-unknown
       - case: the user's auth policy does not allow this signer
         repair: Assign one that does.
         command: ziti edge update identity {.name,identityId|the identity name} -P {.policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-        for: not claim-missing or wrong-audience or no-identity
+        for: not claim-missing or wrong-audience or no-identity or key-unknown
       - case: the token lacks a claim or audience that it should have
         repair: Add it at the identity provider.
-        for: not no-identity or signer-not-allowed
+        for: not no-identity or signer-not-allowed or key-unknown
       - case: the signer's settings are wrong
         repair: Correct them using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
@@ -333,7 +334,7 @@ signatures:
         for: not did-not-parse or illegal-base64-data
       - case: the JWKS URL is wrong
         repair: Update the signer with CLI 1.6.1 or later.
-        command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the URL}
+        command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} -u {.url|the JWKS endpoint of the provider}
         warning: this clears its cached keys and, in 2.x, its tags, so test the new URL first.
         for: not did-not-parse or illegal-base64-data or unknown-authority or not-permitted
       - case: the test fails
@@ -362,6 +363,7 @@ signatures:
           endpoint.
         warning: with a static certificate, users are locked out when the provider rotates its key.
         for: illegal-base64-data
+      - confirm: Confirm the fix by logging in through the identity provider.
     see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
       were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).
@@ -414,8 +416,9 @@ signatures:
         impact: stop
         for: jwks-fetch-denied-2
       - repair: If the endpoint is wrong, update the signer.
-        command: ziti edge update ext-jwt-signer '{name}' -u {.url|the URL}
+        command: ziti edge update ext-jwt-signer '{name}' -u {.url|the JWKS endpoint of the provider}
         warning: a wrong URL locks out every user of this provider. In 2.x, the update clears the signer's tags.
+      - confirm: Confirm the fix by logging in through the identity provider.
     see-also: A hostname that resolves to a blocked address is detected only when the keys are fetched.
 
   - id: idp-issuer-unknown
@@ -650,6 +653,7 @@ signatures:
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time.
         impact: stop
+      - confirm: Confirm the fix by logging in through the identity provider.
 
   - id: idp-no-token-sent
     title: External JWT authentication request has no token

@@ -194,6 +194,9 @@ signatures:
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
       - repair: To join an existing cluster, remove `db:`, which would bootstrap a second one.
+        warning: >-
+          a 1.x package or image does not start without `db:`. First turn off its database check, as
+          `zlog rules show recipe-start-without-db` describes.
         for: not by-command
       - repair: To migrate, use the original controller's database.
       - repair: To rebuild a cluster, restore the latest backup.

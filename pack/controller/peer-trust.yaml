@@ -415,9 +415,11 @@ diagnoses:
         member: '{refusal.address.name,refusal.address,node}'
       - confirm: Confirm that the certificate covers the advertised host.
         command: |-
-          openssl s_client -alpn ziti-ctrl -connect {.address|the advertised HOST:PORT} </dev/null |
+          openssl s_client -alpn ziti-ctrl -connect {refusal.host,refusal.address.host|the advertised host}:{refusal.address.port,node.address.port|its port} </dev/null |
             openssl x509 -noout -ext subjectAltName
-        expect: that host among the names. For an address under `web`, omit `-alpn ziti-ctrl`.
+        expect: >-
+          that host among the names. If you replaced the address, test the new one. For one under `web`, use its port
+          and omit `-alpn ziti-ctrl`.
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: SANs that do not include the advertised host

@@ -113,6 +113,10 @@ signatures:
         repair: Recover the cluster.
         recipe: recipe-recover-without-quorum
         risky: true
+      - confirm: Confirm that the cluster has a leader.
+        command: '@cluster list'
+        expect: one member with LEADER true.
+        run-on: the controller's host
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -181,6 +185,10 @@ signatures:
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached the surviving members will be lost.
         risky: true
+      - confirm: Confirm that the cluster has a leader.
+        command: '@cluster list'
+        expect: one member with LEADER true.
+        run-on: the controller's host
     harmless:
       - {restart: 1m}
     samples:
@@ -276,13 +284,22 @@ diagnoses:
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         expect: the reason, just before the controller's log ends or its connections fail.
         run-on: '{loss.members}'
-        if: {known: loss.members}
+        if: {known: loss.members, unknown: loss.all-stopped}
+        for: resolved
+      - investigate: If the shutdown was not planned, find out who or what stopped the controller.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        expect: a stop command, an upgrade or a reboot just before the shutdown.
+        run-on: '{loss.members}'
+        if: {known: loss.all-stopped}
         for: resolved
       - prevent: If they failed together, move them to separate hosts, power supplies or networks.
         if: {unknown: [loss.merely-stopped, loss.candidates]}
         for: resolved
       - prevent: Stop only one voter at a time, and only while the others can form a majority.
-        if: {known: loss.merely-stopped}
+        if: {known: loss.merely-stopped, unknown: loss.too-few-voters}
+        for: resolved
+      - prevent: Run three voters, so that the cluster keeps quorum while one is down.
+        if: {known: loss.too-few-voters}
         for: resolved
     confirm:
       - command: '@cluster list'
@@ -486,6 +503,11 @@ diagnoses:
         command: '@start ziti-controller'
         run-on: "{link.peer,peer|the other controller's host}"
         for: stopped
+      - case: '{link.members} is no longer at {link.address|the address that the cluster dials}'
+        repair: Give it that address back, or add it again at its new one.
+        command: zlog rules show recipe-move-member
+        warning: a new name must be in the SANs of the certificate.
+        if: {known: inbound.scope}
       - case: the test fails
         repair: >-
           Restore the path between the controllers: check firewalls and security groups for the control port, then
@@ -532,6 +554,7 @@ diagnoses:
           too late to tell a changed address from a network fault.
         steps:
           - {see: fact:partition, at: node, as: link, where: {scope: inbound}}
+          - {maybe: fact:partition, at: node, as: inbound, where: {trouble: $link.trouble}} # a step depends on it
       - name: connection drops repeatedly
         title: Connection between controllers keeps timing out
         confidence: possible

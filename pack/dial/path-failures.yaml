@@ -268,7 +268,7 @@ diagnoses:
     remedy:
       - check: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
-        expect: a timeout or a refusal while the fault lasts.
+        expect: a timeout or a refusal. If it connects, the port is reachable again.
         run-on: '{link.from|the dialing router}'
       - case: the connection is refused
         repair: Start the router.

@@ -337,7 +337,7 @@ diagnoses:
         run-on: '{node}'
       - case: permission is denied
         repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
-        command: sudo chown ziti:ziti "${IDENTITY_FILE:?the path of the identity file}"
+        command: sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
         risky: true
       - case: the file is damaged and has a `.bak` copy or another backup

@@ -541,6 +541,12 @@ diagnoses:
         warning: >-
           confirm first that it was not stopped on purpose. A controller removed from its cluster must stay stopped.
         for: stopped
+      - case: the controller ran out of memory
+        repair: Raise its memory limit, or add memory to the host.
+      - case: the host rebooted
+        repair: Fix its power, hardware or hypervisor.
+      - case: a liveness probe, a watchdog or a script killed the controller
+        repair: Correct its settings.
       - investigate: Check the system journal for an OOM kill or a reboot.
         command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
         expect: >-

@@ -137,12 +137,23 @@ diagnoses:
       - case: otherwise
         repair: Re-enroll the router, which keeps its ID and policies.
         recipe: recipe-enrol-router
+        with: {router: '{node.routerId}', host: '{node}'}
+        warning: >-
+          this invalidates the router's certificate immediately. Do not restart the router until you have the token;
+          it could not reconnect.
+        risky: true
+        for: [not clock-wrong, any]
+        if: {unknown: refusal.count} # the node is the router
+      - case: otherwise
+        repair: Re-enroll the router, which keeps its ID and policies.
+        recipe: recipe-enrol-router
         with: {router: '{node.routerId}'}
         warning: >-
           this invalidates the router's certificate immediately. Do not restart the router until you have the token;
           it could not reconnect.
         risky: true
         for: [not clock-wrong, any]
+        if: {known: refusal.count} # the node is a controller
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
         expect: true in its ONLINE column.

@@ -23,6 +23,8 @@ signatures:
     steps:
       - repair: Log in through the browser; desktop clients have a button next to the identity.
         run-on: the client
+      - prevent: Log in as soon as the client asks. If it must run unattended, give it an identity with a certificate.
+        for: resolved
 
   - id: client-external-token-expired
     title: Client's identity provider token has expired

@@ -6,6 +6,8 @@ recipes:
     title: Re-enroll a tunneler's identity
     purpose: repair
     summary: Give an identity a new key and certificate. It keeps its ID and policies.
+    requires:
+      - For an SDK application, enroll new.jwt with the ziti CLI instead of adding it to a tunneler.
     steps:
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {identity|the identity name} -o new.jwt
@@ -20,8 +22,15 @@ recipes:
     title: Enroll a tunneler with a new token
     purpose: repair
     steps:
+      - do: Add the identity to the running tunneler.
+        command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
+        run-on: '{host|the client}'
+        warning: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+        if: {only-for: [tunneler]}
       - do: Add the identity to the running tunneler. For an SDK application, enroll new.jwt with the ziti CLI instead.
         command: '@tunneler add --jwt {token|the contents of new.jwt} --identity {newname|a new file name}'
         run-on: '{host|the client}'
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+        if: {except-for: [tunneler]}

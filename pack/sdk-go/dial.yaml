@@ -329,7 +329,7 @@ signatures:
     steps:
       - check: Look up the hostname, from inside the container if the tunneler runs in one.
         command: getent hosts {host|the hostname}
-        expect: no address while the fault lasts.
+        expect: no address. If you get one, the name resolves again.
         run-on: the hosting tunneler's host
       - case: the name is misspelled or outdated
         repair: Correct it in the service's host.v1 config, which this command shows.

@@ -47,7 +47,7 @@ reasons:
         if: {only-for: [linux, macos]}
         for: not listen-tcp or outbound or no-path
       - check: Check the service's user and capabilities.
-        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p User -p AmbientCapabilities
+        command: systemctl show {.unit|the systemd unit of the process} -p User -p AmbientCapabilities
         expect: the user that needs access. An empty `User=` means root.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux, macos]}
@@ -64,8 +64,8 @@ reasons:
         for: not not-a-file
       - repair: If the port is below 1024, add this capability to the service, and restart it.
         command: |-
-          sudo systemctl edit {.unit|the systemd unit, such as ziti-router} &&
-          @restart {.unit|the systemd unit, such as ziti-router}
+          sudo systemctl edit {.unit|the systemd unit of the process} &&
+          @restart {.unit|the systemd unit of the process}
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_BIND_SERVICE
@@ -263,7 +263,7 @@ reasons:
       - case: otherwise
         repair: Enlarge the volume or the quota.
       - confirm: Confirm that the process has recovered.
-        command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        command: '@log-last {.unit|the systemd unit of the process} 50'
         expect: no new errors about space or corrupt files. If the process has exited, start it.
         run-on: '{.at|the affected host}'
       - prevent: Rotate the logs, and alert on low disk space.
@@ -293,7 +293,7 @@ reasons:
         if: {only-for: [linux]}
       - case: there are disk errors
         repair: Stop the process, copy its data elsewhere, replace the disk and start it again.
-        command: '@stop {.unit|the systemd unit, such as ziti-router}'
+        command: '@stop {.unit|the systemd unit of the process}'
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
@@ -330,7 +330,7 @@ reasons:
         run-on: '{.at|the affected host}'
       - repair: Stop the process, and copy its data to a healthy disk.
         command: |-
-          @stop {.unit|the systemd unit, such as ziti-router} &&
+          @stop {.unit|the systemd unit of the process} &&
           sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: >-
@@ -339,7 +339,7 @@ reasons:
         if: {only-for: [controller]}
       - repair: Stop the process, and copy its data to a healthy disk.
         command: |-
-          @stop {.unit|the systemd unit, such as ziti-router} &&
+          @stop {.unit|the systemd unit of the process} &&
           sudo cp -aH {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: >-
@@ -372,14 +372,14 @@ reasons:
         if: {only-for: [linux]}
     steps:
       - repair: Raise the limit. For a container, set its `nofile` ulimit instead.
-        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        command: sudo systemctl edit {.unit|the systemd unit of the process}
         write: |
           [Service]
           LimitNOFILE=262144
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
       - repair: Restart the process, which frees its descriptors and applies any new limit.
-        command: '@restart {.unit|the systemd unit, such as ziti-router}'
+        command: '@restart {.unit|the systemd unit of the process}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
       - confirm: Confirm that the process stays below its limit. Count its descriptors now and in a few hours.
@@ -387,7 +387,7 @@ reasons:
         expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'
       - prevent: Raise the limit. For a container, set its `nofile` ulimit instead.
-        command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        command: sudo systemctl edit {.unit|the systemd unit of the process}
         write: |
           [Service]
           LimitNOFILE=262144

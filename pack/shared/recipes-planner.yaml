@@ -19,9 +19,9 @@ recipes:
         run-on: the affected host
         expect: it is running, and has not restarted since the repair.
         if: {known: by-status}
-      - confirm: Confirm that {from} connects to {to}.
+      - confirm: Confirm that {all-from} can connect to {to}.
         command: ziti fabric list routers 'limit none'
-        expect: ONLINE is true for that router. In a cluster, log in to that controller first.
+        expect: ONLINE is true. In a cluster, log in to that controller first.
         if: {known: by-router-list}
       - confirm: Confirm that {from} has a link to {to}.
         command: ziti fabric list links 'limit none'
@@ -51,6 +51,8 @@ recipes:
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {known: by-line, unknown: operation}
+      - confirm: Confirm the fix by repeating the zrok command or request that failed.
+        if: {known: by-zrok}
       - confirm: Confirm that the next attempt to {operation} succeeds, with no new error on {named-hosts}.
         if: {known: by-retry, unknown: no-host}
       - confirm: Confirm that the next attempt to {operation} succeeds.

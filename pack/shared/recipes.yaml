@@ -86,14 +86,20 @@ recipes:
         member: '{node}'
         if: {platform: [package, docker]}
         expect: no process listed by `pgrep`.
-      - do: >-
-          For a Linux service or a Docker container, copy ctrl-ha.db, raft.db and snapshots together, then start the
-          controller. For a standalone controller, copy the file named in `db:` instead.
-        command: |-
-          @copy-data {datadir,node.datadir|the dataDir path} {safe-dir|the absolute path of a new directory on another disk};
-          @start ziti-controller
+      - case: the Linux service or Docker container is a cluster member
+        do: Copy ctrl-ha.db, raft.db and snapshots together.
+        command: '@copy-data {datadir,node.datadir|the dataDir path} {safe-dir|the absolute path of a new directory on another disk}'
         run-on: '{node|the affected host}'
         warning: all three must come from the same moment, or the backup cannot be restored.
+        if: {platform: [package, docker]}
+      - case: the Linux service or Docker container is standalone
+        do: Copy the file named in `db:`.
+        command: '@copy-out {db-file|the absolute path of that file} {safe-file|the path of a new file on another disk}'
+        run-on: '{node|the affected host}'
+        if: {platform: [package, docker]}
+      - do: Start the Linux service or Docker container, even if the copy failed.
+        command: '@start ziti-controller'
+        run-on: '{node|the affected host}'
         if: {platform: [package, docker]}
 
   - id: recipe-move-data
@@ -112,20 +118,10 @@ recipes:
           the new paths of both databases. No output means that the controller is running or the directory has no data;
           stop here.
 
-  - id: recipe-start-empty
-    title: Start a controller without letting it bootstrap a cluster
+  - id: recipe-start-without-db
+    title: Let a 1.x package or image start without a db setting
     purpose: repair
     steps:
-      - do: Comment out any `db:` line in the Linux package's configuration, or the controller will bootstrap from it.
-        command: "@edit-controller-setting '^db:'"
-        write: '#db: ...'
-        expect: no output after you close the editor.
-        run-on: '{node|the affected host}'
-        if: {platform: package}
-      - do: Comment out any `db:` line in the Docker volume's configuration, or the controller will bootstrap from it.
-        command: '@unset-db'
-        run-on: '{node|the affected host}'
-        if: {platform: docker}
       - do: Turn off the Linux package's pre-start check, which requires `db:`.
         command: |-
           systemctl cat ziti-controller | grep 'entrypoint.bash check' &&
@@ -145,6 +141,23 @@ recipes:
         run-on: '{node|the affected host}'
         versions: <2.0
         if: {platform: docker}
+
+  - id: recipe-start-empty
+    title: Start a controller without letting it bootstrap a cluster
+    purpose: repair
+    steps:
+      - do: Comment out any `db:` line in the Linux package's configuration, or the controller will bootstrap from it.
+        command: "@edit-controller-setting '^db:'"
+        write: '#db: ...'
+        expect: no output after you close the editor.
+        run-on: '{node|the affected host}'
+        if: {platform: package}
+      - do: Comment out any `db:` line in the Docker volume's configuration, or the controller will bootstrap from it.
+        command: '@unset-db'
+        run-on: '{node|the affected host}'
+        if: {platform: docker}
+      - recipe: recipe-start-without-db
+        with: {node: '{node|the affected host}'}
       - do: >-
           Clear `ZITI_PWD` in the Compose or .env file and recreate the container. The command checks the
           variable first.
@@ -816,8 +829,20 @@ recipes:
         warning: >-
           this replaces the router's certificates and drops its connections. The directory must be the service's, or
           the token is wasted.
+        expect: '"registration complete".'
+        if: {unknown: token-dir, only-for: [package]}
+      - do: Copy router.jwt to the current directory. Then back up, enroll and restart the router.
+        command: |-
+          @back-up-router &&
+          @enroll-router "$PWD/router.jwt" &&
+          @restore-owner ziti-router &&
+          @restart ziti-router
+        run-on: "{host|the router's host}"
+        warning: >-
+          this replaces the router's certificates and drops its connections. The directory must be the service's, or
+          the token is wasted.
         expect: '"registration complete". In a container that keeps exiting, run this within 30 seconds of its start.'
-        if: {unknown: token-dir}
+        if: {unknown: token-dir, except-for: [package]}
       - do: Enroll the router after backing up its directory, and restart it.
         command: |-
           @back-up-router &&

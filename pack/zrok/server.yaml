@@ -224,7 +224,7 @@ signatures:
         expect: the management API of the OpenZiti controller, and the name of an administrator.
         run-on: the zrok controller's host
       - check: Test those credentials with the ziti CLI.
-        command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
+        command: ziti edge login {.api|the api_endpoint} -u {.admin|the username in that configuration}
         expect: a token if the credentials are valid.
         run-on: the zrok controller's host
       - repair: If the login fails, correct the `ziti` section, and restart the zrok controller.

@@ -206,8 +206,14 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	if len(unreachable) > 0 {
 		captures = append(captures, "address", unreachable[0].Address)
 	}
+	if voters == Quorum(voters) {
+		captures = append(captures, "too-few-voters", "yes")
+	}
+	isStopped := func(st *Status) bool { return st.State == diagnosis.MemberStopped }
+	if len(down) > 0 && generic.Every(t.Members, isStopped) {
+		captures = append(captures, "all-stopped", "yes")
+	}
 	if len(down) >= need {
-		isStopped := func(st *Status) bool { return st.State == diagnosis.MemberStopped }
 		missing["start"], missing["start-later"], missing["spare"] = down[:need], down[need:], unreachable
 		if len(generic.Filter(down, isStopped)) >= need {
 			captures = append(captures, "merely-stopped", "yes")

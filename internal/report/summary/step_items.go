@@ -25,7 +25,7 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 			} else if isChoice {
 				alternative++
 			}
-			item.Text += ExplainType(item.Command)
+			item.Text += ExplainBlanks(item.Command)
 			item.Number, item.Alternative, item.LosesData = n+1, alternative, losesData(rest)
 			items, rest = append(items, item), rest[1:]
 		}
@@ -62,12 +62,20 @@ func stepItem(s diagnosis.Step) Item {
 	}
 }
 
-// ExplainType returns a space and a sentence that lists the values of <type>, if the words of a command ask for it.
-func ExplainType(words ...string) string {
-	if !strings.Contains(strings.Join(words, " "), "--installation <type>") {
-		return ""
+// ExplainBlanks returns a space and a sentence about <version> and <type>, if the words of a command ask for either.
+func ExplainBlanks(words ...string) string {
+	command := strings.Join(words, " ")
+	needsVersion := strings.Contains(command, "--ziti-version <version>")
+	needsType := strings.Contains(command, "--installation <type>")
+	switch {
+	case needsVersion && needsType:
+		return " Replace `<version>` with your OpenZiti version, and `<type>` with package, docker or kubernetes."
+	case needsVersion:
+		return " Replace `<version>` with your OpenZiti version."
+	case needsType:
+		return " Replace `<type>` with package, docker or kubernetes."
 	}
-	return " The type is package, docker or kubernetes."
+	return ""
 }
 
 func choiceHeading(choice []diagnosis.Step) string {

@@ -33,6 +33,7 @@ var proofs = []struct {
 	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesStart() }},
 	{"by-connection", func(d *draft) bool { return len(d.Identity().Connections) > 0 && !d.hidesSuccess() }},
 	{"by-line", func(d *draft) bool { return d.hasSuccessLine() && !d.hidesSuccess() }},
+	{"by-zrok", func(d *draft) bool { return d.operation() != "" && d.Finding.Signature.Program == "zrok" }},
 	{"by-retry", func(d *draft) bool { return d.operation() != "" }},
 	{"by-version", func(d *draft) bool { return d.Defect != nil && len(d.Defect.FixedIn) > 0 }},
 }
@@ -63,6 +64,7 @@ func (d *draft) confirmation() []diagnosis.Step {
 	}
 	if len(id.Connections) > 0 {
 		values["from"], values["to"] = diagnosis.Mention(d.nodes, id.Connections[0].From), id.Connections[0].To
+		values["all-from"] = listNames(d.dialersOfFirst(id.Connections))
 	}
 	for _, proof := range proofs {
 		if proof.applies(d) {
@@ -71,6 +73,16 @@ func (d *draft) confirmation() []diagnosis.Step {
 		}
 	}
 	return d.recipeSteps(confirmRecipe, values)
+}
+
+// dialersOfFirst returns the nodes whose failed connection has the kind and the target of the first.
+func (d *draft) dialersOfFirst(failed []diagnosis.FailedConnection) (names []string) {
+	for _, c := range failed {
+		if c.Kind == failed[0].Kind && c.To == failed[0].To {
+			names = append(names, diagnosis.Mention(d.nodes, c.From))
+		}
+	}
+	return names
 }
 
 // serverUnit returns the systemd unit of the finding's node, if that is one controller or router.

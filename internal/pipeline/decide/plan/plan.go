@@ -48,6 +48,7 @@ var edits = []struct {
 	{(*draft).putConfirmationFirst, complete},
 	{(*draft).deferDestructiveSteps, readable},
 	{(*draft).useUnitStates, complete},
+	{(*draft).assumePackageInPointers, readable},
 	{(*draft).settleChoices, readable},
 	{(*draft).warnInShortRecipes, readable},
 }

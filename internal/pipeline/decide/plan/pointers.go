@@ -22,6 +22,22 @@ func (d *draft) askForBranch() {
 	d.Remediation = diagnosis.AskForBranch(d.Remediation, d.addKnownFlags)
 }
 
+// assumePackageInPointers refers to the package's form of each recipe, if the plan's commands for a controller assume
+// the package anyway. The answer then says so.
+func (d *draft) assumePackageInPointers() {
+	unit := d.set.UnitOf(diagnosis.Controller, "")
+	assumes := func(st diagnosis.Step) bool {
+		return st.AssumesPackage && st.Recipe == nil && strings.Contains(st.Command, unit)
+	}
+	if !slices.ContainsFunc(d.Remediation, assumes) {
+		return
+	}
+	for i := range d.Remediation {
+		st := &d.Remediation[i]
+		st.Command = rules.ReplaceZlogArguments(st.Command, "--installation <type>", "--installation package")
+	}
+}
+
 // addKnownFlags completes a reference to a recipe.
 func (d *draft) addKnownFlags(reference diagnosis.Step) diagnosis.Step {
 	return d.adapter.addContextToPointers(reference, d.Nodes)
@@ -53,9 +69,19 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 		if a.set.Recipe(id) == nil {
 			return pointer
 		}
-		return diagnosis.AddFlags(pointer, diagnosis.MissingFlags(a.recipe(id).steps))
+		return diagnosis.AddFlags(pointer, diagnosis.MissingFlags(a.selectedSteps(id, pointer)))
 	})
 	return st
+}
+
+// selectedSteps returns the steps of a recipe for one installation, if that is a reference's only flag, or else all.
+func (a *stepAdapter) selectedSteps(id, pointer string) []diagnosis.Step {
+	_, installation, isGiven := strings.Cut(pointer, id+" --installation ")
+	in, err := a.detector.ByID(installation)
+	if !isGiven || err != nil {
+		return a.recipe(id).steps
+	}
+	return a.set.Procedure(a.set.Recipe(id), rules.Target{Installation: in}).Steps
 }
 
 // A referredRecipe is what a reference needs to know about a recipe.

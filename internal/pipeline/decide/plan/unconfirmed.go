@@ -23,7 +23,8 @@ func (d *draft) putConfirmationFirst() {
 	}
 	first := diagnosis.Step{Do: d.Advice.HowToConfirm, Purpose: diagnosis.ToCheck}
 	if len(d.Confirm) > 0 {
-		first.Do, first.Command, first.Expect = "Check the diagnosis.", d.Confirm[0].Command, d.Confirm[0].Expect
+		first.Do = "Before you change anything, check that this is the cause."
+		first.Command, first.Expect = d.Confirm[0].Command, d.Confirm[0].Expect
 	}
 	d.prepend(first)
 }
