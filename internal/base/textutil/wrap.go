@@ -108,7 +108,7 @@ func Wrap(s string, width int) []string {
 			out = append(out, line)
 		}
 		for w > width {
-			head := Truncate(word, width, "")
+			head := throughLastSeparator(Truncate(word, width, ""))
 			if head == "" { // unreachable: a character is at most two cells wide
 				break
 			}
@@ -119,4 +119,15 @@ func Wrap(s string, width int) []string {
 		line, used = word, w
 	}
 	return append(out, line)
+}
+
+// throughLastSeparator shortens the start of a long word so that it ends with a separator, if its second half has one.
+// It prefers the separators that keep a file name or an address whole.
+func throughLastSeparator(head string) string {
+	for _, separators := range []string{`/\[({,;=&?`, ".:", "-_"} {
+		if i := strings.LastIndexAny(head, separators); i >= len(head)/2 {
+			return head[:i+1]
+		}
+	}
+	return head
 }

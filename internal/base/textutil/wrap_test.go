@@ -15,6 +15,8 @@ func TestWrap(t *testing.T) {
 		{"at blanks", "one two three four", 9, []string{"one two", "three", "four"}},
 		{"a word that fills the line", "12345678 a", 8, []string{"12345678", "a"}},
 		{"a long word is broken", "abcdefghijkl", 8, []string{"abcdefgh", "ijkl"}},
+		{"a path is broken before a name", "/etc/ziti/a.json", 14, []string{"/etc/ziti/", "a.json"}},
+		{"an address is broken before its port", "ctrl.example:443", 14, []string{"ctrl.example:", "443"}},
 		{"wide characters count two", "節点二節点 a", 8, []string{"節点二節", "点 a"}},
 		{"nothing is one empty line", "", 8, []string{""}},
 	} {
