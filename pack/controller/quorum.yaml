@@ -535,6 +535,7 @@ diagnoses:
     resolved-by:
       - {see: fact:recovered, where: {trouble: $link.trouble}}
       - {see: peer-connected, at: node, where: {peer: $peer}}
+    symptoms: [peer-timeout]
     when:
       - confidence: certain
         steps:

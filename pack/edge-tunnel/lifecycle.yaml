@@ -366,6 +366,9 @@ diagnoses:
     suppresses: [exits-silently-in-loop]
     resolved-by:
       - {see: [identity-loaded, client-reached-controller], at: node}
+    labels:
+      identity-awaited: no line shows that it loads
+      identity-file-found: no line shows that it loads
     when:
       - confidence: likely
         blame: [node]

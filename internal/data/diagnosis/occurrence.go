@@ -82,13 +82,15 @@ func (w Window) Contains(at time.Time) bool {
 	return at.IsZero() || !at.Before(w.From) && (w.To.IsZero() || !at.After(w.To))
 }
 
+// windowSlack is how far outside an occurrence a line may be and still belong to it.
+const windowSlack = 10 * time.Minute
+
 // ReportedWindow returns the period whose lines belong to the occurrence that d reports, as opposed to another one.
 func (d *Diagnosis) ReportedWindow() Window {
-	const slack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
 	end := d.Last.Time
 	for _, o := range d.Occurrences {
 		if o.From.Equal(d.From.Time) && (o.Status == Ongoing || d.IsOnSchedule()) {
-			return Window{From: o.From.Add(-slack)}
+			return Window{From: d.windowStart(o.From.Time)}
 		} else if o.From.Equal(d.From.Time) {
 			end = o.Last.Time
 		}
@@ -99,5 +101,17 @@ func (d *Diagnosis) ReportedWindow() Window {
 	if end.IsZero() {
 		return Window{}
 	}
-	return Window{cmp.Or(d.From.Time, d.First.Time).Add(-slack), end.Add(slack)}
+	return Window{d.windowStart(cmp.Or(d.From.Time, d.First.Time)), end.Add(windowSlack)}
+}
+
+// windowStart returns the earliest time of a line that leads up to the occurrence that began at onset. It is after the
+// end of the previous occurrence.
+func (d *Diagnosis) windowStart(onset time.Time) time.Time {
+	start := onset.Add(-windowSlack)
+	for i := range d.Occurrences {
+		if end := d.Occurrences[i].End(); end.Before(onset) && end.After(start) {
+			start = end.Add(time.Nanosecond)
+		}
+	}
+	return start
 }

@@ -35,7 +35,7 @@ var evidenceRows = []evidenceRow{
 		})
 	}},
 	// "shutting down ← quorum is lost"
-	{"proves-a-claim", func(l candidateLine) bool { return l.Note != "" }},
+	{"proves-a-claim", func(l candidateLine) bool { return l.Note != "" && !l.Recovery }},
 	// "heartbeat not received in time ← router er1", and not the "disconnected" that follows it.
 	{"says-who-and-why", candidateLine.precedesBareLoss},
 	// "reconnection attempt failed (i/o timeout) ×354", and not the one "rx error" before it.

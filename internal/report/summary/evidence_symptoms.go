@@ -3,6 +3,7 @@ package summary
 import (
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -48,18 +49,30 @@ func keepSymptoms(rows, symptoms []EvidenceLine) []EvidenceLine {
 		return rows
 	}
 	for i := range rows {
-		if i == 0 || rows[i].Weight >= lastToGo || symptoms[0].Symptom && isHalfOfProof(rows[i], rows) {
+		if i == 0 || rows[i].Weight >= lastToGo || outranks(rows[i], symptoms[0], rows) {
 			rows[i].Weight += lastToGo
 		}
 	}
 	for _, s := range symptoms {
 		i := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Source == s.Source && l.Line == s.Line })
+		if i < 0 && !s.Symptom && generic.Every(rows, EvidenceLine.isLabeled) {
+			continue // the proof takes all the room
+		}
 		if i < 0 {
 			i, rows = len(rows), append(rows, s)
 		}
 		rows[i].Weight = max(rows[i].Weight, lastToGo)
 	}
 	return rows
+}
+
+// outranks reports whether l, one of rows, must be quoted wherever a symptom is. An error that the rule does not name
+// displaces no labeled key line.
+func outranks(l, symptom EvidenceLine, rows []EvidenceLine) bool {
+	if symptom.Symptom {
+		return isHalfOfProof(l, rows)
+	}
+	return l.Key && l.isLabeled()
 }
 
 // isHalfOfProof reports whether l proves its note together with another node's line, as in "two different commands".

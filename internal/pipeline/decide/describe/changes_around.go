@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
 )
 
 const maxChangesAround = 3
@@ -70,6 +71,7 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		case ahead > event.Related, ahead > event.Nearby && workedSince(c, l.From):
 		case ahead >= time.Second:
 			before = turn(textutil.Duration(ahead) + " before the first failure")
+		case ahead >= -event.Simultaneous && isAboutProcess(c, name): // the finding describes this very start
 		case ahead >= -event.Simultaneous:
 			before = cmp.Or(before, turn("as the failures began"))
 		case isAtEnd && left > event.Simultaneous:
@@ -81,6 +83,11 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		}
 	}
 	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })
+}
+
+// isAboutProcess reports whether c is a diagnosis of the process of a node, such as a startup that fails.
+func isAboutProcess(c *finding.Linked, node string) bool {
+	return c.Kind == finding.Rule && c.Rule.Layer == rules.ProcessLayer && slices.Contains(c.Nodes, node)
 }
 
 // workedSince reports whether what fails in the incident of c still worked after a start. Raft needs no request to
