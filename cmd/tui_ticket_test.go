@@ -68,3 +68,18 @@ func TestTUI_TicketEqualsThatOfTheCommand(t *testing.T) {
 		}
 	}
 }
+
+func TestTUI_NoTicketFromRotatedLog(t *testing.T) {
+	t.Parallel()
+	const line = `{"level":"error","msg":"leadership lost"}` + "\n"
+	dir, log := t.TempDir(), filepath.Join(t.TempDir(), "ctrl1.log")
+	must(t, os.WriteFile(log, []byte(line+line), 0o600))
+	_, l, last := loadTUI(t, false, nil, log)
+	s := newTUIDriver(t, l, last, tui.Options{Dir: dir})
+	s.resize(80, 24)
+	must(t, os.Truncate(log, int64(len(line))))
+	s.press("T", "enter")
+	if files, _ := os.ReadDir(dir); len(files) > 0 || !strings.Contains(s.text(), "the logs have changed") {
+		t.Errorf("saved %v:\n%s", files, s.text())
+	}
+}

@@ -108,8 +108,26 @@ func (l *Loader) Snapshot(ctx context.Context) (o *analysis.Outcome, open func()
 	l.analyzing.Lock()
 	defer l.analyzing.Unlock()
 	open = l.freezeInput()
-	o, err = l.diagnose(ctx, open())
-	return o, open, err
+	if o, err = l.diagnose(ctx, open()); err != nil {
+		return nil, nil, err
+	}
+	return o, open, l.checkStillReadable(o.Result)
+}
+
+// checkStillReadable returns an error if a log was rotated or removed after the result on the screen was read from it.
+func (l *Loader) checkStillReadable(now *diagnosis.Result) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	wasRead := map[string]bool{}
+	for _, s := range l.latest.Result.Sources {
+		wasRead[s.Name] = s.Error == ""
+	}
+	for _, s := range now.Sources {
+		if s.Error != "" && wasRead[s.Name] {
+			return errors.New("the logs have changed, so open them again: " + s.Error)
+		}
+	}
+	return nil
 }
 
 // freezeInput returns a function that opens the input loaded so far from its start.
