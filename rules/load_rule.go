@@ -75,6 +75,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 			// The steps would hide the user's remedy, which may predate them.
 			sig.Steps = Lazy[[]RemediationStep]{}
 		}
+		if mappingValue(n, "meaning") != nil {
+			sig.ResolvedMeaning = "" // it would hide the user's meaning once the problem is over
+		}
 		isOverride := len(sig.files) > 0
 		sig.staleNoMatch = (sig.staleNoMatch || isOverride && redefinesMatching(n)) && mappingValue(n, "samples") == nil
 		l.d.read(n, sig)
@@ -114,6 +117,9 @@ func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
 	}
 	dg := copyOf(l.set.diagByID[id])
 	inherited := dg.Remedy.Get()
+	if mappingValue(n, "summary") != nil || mappingValue(n, "cause") != nil {
+		dg.ResolvedSummary = "" // it would hide the user's text once the problem is over
+	}
 	l.d.read(n, dg)
 	dg.inheritLaterSteps(inherited, n)
 	dg.files = append(slices.Clip(dg.files), l.file.Name)

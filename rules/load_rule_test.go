@@ -37,3 +37,21 @@ func TestLoad_OverrideKeepsOtherCaptures(t *testing.T) {
 		t.Errorf("captures %q, want %q; finding %q", got, want, sig.Finding)
 	}
 }
+
+func TestLoad_OverriddenMeaningAlsoAppliesOnceResolved(t *testing.T) {
+	const first = "signatures: [{id: full, title: Full, category: site, severity: error, when: [{msg: sink full}], " +
+		"meaning: No room., resolved-meaning: There was no room.}]"
+	for keys, want := range map[string]string{
+		"severity: warning":      "There was no room.",
+		"meaning: See the wiki.": "",
+		"meaning: See the wiki., resolved-meaning: It was full.": "It was full.",
+	} {
+		set, err := Load([]File{{Name: "a", Text: first}, {Name: "b", Text: "signatures: [{id: full, " + keys + "}]"}}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := set.Signature("full").ResolvedMeaning; got != want {
+			t.Errorf("%s: got %q, want %q", keys, got, want)
+		}
+	}
+}
