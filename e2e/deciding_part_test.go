@@ -34,6 +34,11 @@ func TestAnswer_ReadsTheDecidingPart(t *testing.T) {
 				"Caused by: java.security.KeyException: the gadget is locked\n\t... 3 more",
 			"error: the gadget is locked", "error: no store",
 		},
+		"an error above an unrelated exception": {
+			"Error: ziti widget broke badly\nhello\njava.lang.RuntimeException\n\tat com.shop.X.y(X.kt:1)\n" +
+				"Caused by: java.io.IOException: metrics upload refused",
+			"widget broke badly", "No log records",
+		},
 		"an application's own words": {
 			"[   5.210]   FATAL main.run: {error=[no edge routers connected in time]} dial failed",
 			"go-no-edge-router", "backend server",

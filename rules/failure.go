@@ -84,6 +84,12 @@ func HasErrorPrefix(text string) bool {
 	return !isRecord && strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
 }
 
+// exceptionClass matches a class such as java.io.IOException.
+var exceptionClass = textutil.LazyRegexp(`\w(?:Error|Exception)\b`)
+
+// NamesException reports whether text has the class of an exception.
+func NamesException(text string) bool { return exceptionClass().MatchString(text) }
+
 // IsExceptionCause reports whether text is the cause of the exception above it.
 //
 //	Caused by: java.io.IOException: keystore password was incorrect

@@ -214,7 +214,7 @@ func fromUnknown(s *finding.Scope) []*finding.Candidate {
 // what is wrong.
 func wrapsException(s *finding.Scope, g *rules.UnknownGroup) bool {
 	const maxFrames = 200
-	if !g.Loose {
+	if !g.Loose || !rules.NamesException(g.Text) {
 		return false
 	}
 	distance, isCause := maxFrames, false
