@@ -225,7 +225,8 @@ func repeats(st, restore diagnosis.Step) bool {
 		return false
 	}
 	if st.StartsStopped && restore.StartsStopped {
-		return st.Command == "" || st.Command == restore.Command
+		isForAnyProgram := restore.Expect != "" // it lists the units, and says to start the one that has stopped
+		return isForAnyProgram || st.Command == "" || st.Command == restore.Command
 	}
 	if !restoresService(st) || st.Command != restore.Command {
 		return false
