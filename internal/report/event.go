@@ -61,6 +61,9 @@ func describeChange(kind, why string, d *diagnosis.Diagnosis) (head []span, text
 		when = at.UTC().Format("2006-01-02T15:04:05Z")
 	}
 	parts := []string{firstNonEmpty(d.Headline, d.Title)}
+	if kind == "open" { // the incident may already be over
+		parts[0] = summary.Title(d)
+	}
 	if len(d.Nodes) > 0 {
 		parts = append(parts, strings.Join(d.Nodes, ", "))
 	}
