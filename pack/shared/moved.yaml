@@ -321,6 +321,7 @@ moved:
   - {from: config-section-missing, to: enrollment-signer-not-loaded, texts: ['required configuration value']}
   - {from: config-value-wrong, to: controller-did-not-start, texts: ['error starting ziti-controller']}
   - {from: config-yaml-invalid, to: controller-did-not-start, texts: ['error starting ziti-controller']}
+  - {from: tunnel-dial-failed, to: go-no-edge-router, texts: ['no edge routers connected in time']}
   - {from: tunneler-dns-addresses-used-up, to: tunneler-has-no-dns-pool}
   - {from: client-dial-unanswered, to: dial-server-silent, was: cause}
   - {from: connection-leftovers, to: client-dial-unanswered, texts: ['err=-13, terminating connection']}

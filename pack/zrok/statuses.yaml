@@ -33,6 +33,7 @@ reasons:
       - check: Compare the API endpoint, the account token and the environment with the web console.
         command: zrok status --secrets
         run-on: the affected host
+        warning: this prints the account token, so do not share its output.
         expect: the console's address and token, and an environment that the console lists.
       - case: this is a `zrok admin` command
         repair: Use one of the zrok controller's `admin.secrets` as the admin token.
