@@ -95,7 +95,7 @@ func TestCluster_OneNodesView(t *testing.T) {
 		{"dead-voter-then-stop", "ctrl2", "4 voters, of which 2 are missing", "partition"},
 		{"dead-voter-then-stop-v2.1", "ctrl2", "2 of 4 voters are missing", "still has quorum"},
 		{"member-joins", "ctrl4", "No problems found", "no leader"},
-		{"only-voter-stopped", "ctrl2", "Controller had no leader", "ongoing"},
+		{"only-voter-stopped", "ctrl2", "controller had no leader", "ongoing"},
 		{"moved", "ctrl1", "ctrl3 is not at the address", "partition"},
 		{"moved-and-added", "ctrl1", "ctrl3 moved to a new address", "same ID"},
 	} {

@@ -36,7 +36,8 @@ func TestFinalState_FailedDials(t *testing.T) {
 		"one at the end":          {from: 600, to: 600, headline: "No problems found"},
 		"three at the end":        {from: 580, to: 600, headline: "Too early to tell", recheck: "08:15:00"},
 		"since a restart":         {from: 550, to: 600, restart: 540, headline: "Too early to tell", recheck: "08:15:00"},
-		"a restart that recovers": {from: 480, to: 550, restart: 480, recovers: true, headline: "No problems found"},
+		"a restart that recovers": {from: 480, to: 550, restart: 480, recovers: true, headline: "No current problems"},
+		"a quick restart":         {from: 480, to: 510, restart: 480, recovers: true, headline: "No problems found"},
 		"two minutes, then over":  {from: 100, to: 220, recovers: true, headline: "No current problems"},
 		"half a minute":           {from: 100, to: 130, recovers: true, headline: "No problems found"},
 	} {
@@ -62,7 +63,8 @@ func TestFinalState_FailedDials(t *testing.T) {
 		if !strings.HasPrefix(a.Headline, c.headline) || recheck != c.recheck {
 			t.Errorf("%s: %q, recheck at %q", name, a.Headline, recheck)
 		}
-		isNamed := strings.Contains(a.Explanation, "13 dials failed") && strings.Contains(a.Explanation, "terminators")
+		count := fmt.Sprint((c.to-c.from)/10+1, " dials failed")
+		isNamed := strings.Contains(a.Explanation, count) && strings.Contains(a.Explanation, "terminators")
 		if isNamed != (c.headline == "No current problems") {
 			t.Errorf("%s: %s", name, a.Explanation)
 		}

@@ -206,8 +206,8 @@ entity-or-onset/second-sdk:
     anna: [07:00 tunneler-starts anna er1, 09:00..09:20/20s edge-fails er1 -110/connection_timed_out, 09:21 edge-back, 10:00 tunneler-runs]
     batch: [09:01..09:20/30s sdk-edge-fails er1, 09:01..09:20/30s tunnel-lacks-router wiki, 09:22..10:00 tunnel-works wiki]
     gw2: [07:00 tunneler-starts gw2 er2, 07:00:01 hosts wiki, 08:50..08:59 dial-arrives wiki, 09:22..10:00 dial-arrives wiki]
-  with: [client-edge-router-unreachable over 09:00-09:21, '> sdk-edge-router-unreachable over 09:01-09:20', '> tunnel-dial-failed over 09:01-09:20']
-  without: [sdk-edge-router-unreachable over 09:01-09:20, client-edge-router-unreachable over 09:00-09:21, '> tunnel-dial-failed over 09:01-09:20']
+  with: [client-edge-router-unreachable over 09:00-09:21, '> go-no-edge-router over 09:01-09:20', '> sdk-edge-router-unreachable over 09:01-09:20']
+  without: [sdk-edge-router-unreachable over 09:01-09:20, client-edge-router-unreachable over 09:00-09:21, '> go-no-edge-router over 09:01-09:20']
 
 # er2 is the only way from er1 to er3, and nobody dials in the first five minutes.
 fits/no-path:
