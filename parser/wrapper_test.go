@@ -319,3 +319,11 @@ func warningFilter(source string, block []byte, marks []event.Mark) []event.Mark
 	}
 	return marks
 }
+
+func TestClassify_DockerWrapperIsNoRecord(t *testing.T) {
+	var c classifier
+	line := `{"log":"{\"level\":\"info\",\"msg\":\"started\"}\n","stream":"stderr","time":"2026-11-22T19:32:09.475Z"}`
+	if s := c.classify([]byte(line)); s.kind != kindUnknown {
+		t.Errorf("the wrapper was taken for a record in the format %q", s.format)
+	}
+}
