@@ -54,9 +54,7 @@ func (m *MapLock) Write(r *redact.Redactor) error {
 	if m == nil {
 		return nil
 	}
-	// Earlier versions of zlog, and some network file systems, ignore the lock.
-	if now, err := os.Stat(m.name); err == nil && now.Mode().IsRegular() &&
-		(m.before == nil || !os.SameFile(now, m.before) || !now.ModTime().Equal(m.before.ModTime())) {
+	if m.hasChanged() {
 		return fmt.Errorf("--map %s: another program changed the map meanwhile; run this command again", m.name)
 	}
 	data, err := json.MarshalIndent(r.Map(), "", "  ")
@@ -64,6 +62,19 @@ func (m *MapLock) Write(r *redact.Redactor) error {
 		return err
 	}
 	return fileio.WritePrivate(m.name, bytes.NewReader(append(data, '\n')))
+}
+
+// hasChanged reports whether the map was created, replaced or written since it was locked. Earlier versions of zlog,
+// and some network file systems, ignore the lock.
+func (m *MapLock) hasChanged() bool {
+	now, err := os.Stat(m.name)
+	if err != nil || !now.Mode().IsRegular() {
+		return false
+	}
+	if m.before == nil {
+		return true
+	}
+	return !os.SameFile(now, m.before) || !now.ModTime().Equal(m.before.ModTime())
 }
 
 // Unlock lets other processes use the map. It may be called more than once.

@@ -74,9 +74,14 @@ func workingServices(o *analysis.Outcome) []string {
 		to = o.History.End()
 	}
 	isDuring := func(at time.Time) bool { return at.Sub(from) > event.Nearby && to.Sub(at) > event.Nearby }
-	return slices.DeleteFunc(dials.Services(), func(service string) bool {
-		return d.Impact != nil && slices.Contains(d.Impact.Services, service) ||
-			dials.Tally(service, from, to).Failed > 0 ||
-			!slices.ContainsFunc(dials.Successes(service, from, to), isDuring)
-	})
+	works := func(service string) bool {
+		if d.Impact != nil && slices.Contains(d.Impact.Services, service) {
+			return false
+		}
+		if dials.Tally(service, from, to).Failed > 0 {
+			return false
+		}
+		return slices.ContainsFunc(dials.Successes(service, from, to), isDuring)
+	}
+	return slices.DeleteFunc(dials.Services(), func(service string) bool { return !works(service) })
 }

@@ -148,7 +148,10 @@ func asText(m *event.Match) *event.Event { return &event.Event{Loose: true, Text
 // isAsked reports whether a line passes --node and --since.
 func (s *ranking) isAsked(m *event.Match) bool {
 	asked := &s.outcome.Result.Filters
-	return (asked.Node == "" || m.Node == asked.Node) && (m.At.IsZero() || !m.LastAt.Before(asked.Since.Time))
+	if asked.Node != "" && m.Node != asked.Node {
+		return false
+	}
+	return m.At.IsZero() || !m.LastAt.Before(asked.Since.Time)
 }
 
 // countDuring returns how many of the lines that m stands for were logged during a problem.

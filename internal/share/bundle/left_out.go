@@ -60,9 +60,14 @@ func findUnknownFiles(ctx context.Context, in Input, o *analysis.Outcome) unknow
 		})
 	}
 	for _, s := range res.Sources {
+		kept := files[s.Name]
+		if kept == nil || slices.Contains(lists, s.Name) {
+			continue
+		}
 		// The parser also understands stack dumps, terminal sessions and what systemd or Kubernetes says about a node.
-		used := s.Events > 0 || files[s.Name] != nil && files[s.Name].count > 0 || !s.First.IsZero()
-		if used && s.UsableEvents()+s.Continuation > s.Unparsed && !slices.Contains(lists, s.Name) {
+		used := s.Events > 0 || kept.count > 0 || !s.First.IsZero()
+		mostlyUnderstood := s.UsableEvents()+s.Continuation > s.Unparsed
+		if used && mostlyUnderstood {
 			delete(files, s.Name)
 		}
 	}

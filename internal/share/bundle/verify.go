@@ -176,10 +176,15 @@ func (c *citation) matches(record string) bool {
 		}
 		return true
 	}
+	if c.Text == "" {
+		return true
+	}
+	// Either text may have been clipped.
 	short, long := c.Text, record
 	if len(short) > len(long) {
 		short, long = long, short
 	}
 	short = trimClipMark(short)
-	return c.Text == "" || strings.HasPrefix(long, short) && (len(short) >= 32 || len(short)*2 >= len(long))
+	isDistinctive := len(short) >= 32 || len(short)*2 >= len(long)
+	return isDistinctive && strings.HasPrefix(long, short)
 }

@@ -80,10 +80,15 @@ func (r *Redactor) redactAddresses(s string, knownOnly bool) string {
 }
 
 func replaceListItem(list, word, replacement string) string {
+	isBoundary := func(i int) bool {
+		if i < 0 || i == len(list) {
+			return true
+		}
+		return list[i] == ' ' || list[i] == ','
+	}
 	for i := 0; i+len(word) <= len(list); i++ {
 		end := i + len(word)
-		if list[i:end] == word && (i == 0 || list[i-1] == ' ' || list[i-1] == ',') &&
-			(end == len(list) || list[end] == ',' || list[end] == ' ') {
+		if list[i:end] == word && isBoundary(i-1) && isBoundary(end) {
 			return list[:i] + replacement + list[end:]
 		}
 	}
@@ -178,7 +183,7 @@ func (r *Redactor) redactIPs(s string, knownOnly bool) string {
 		}
 		from, to := i, end
 		i = end
-		if to-from < 3 || to-from > 60 || strings.IndexByte(s[from:to], '.') < 0 && strings.Count(s[from:to], ":") < 2 {
+		if to-from < 3 || to-from > 60 || !hasIPSeparators(s[from:to]) {
 			continue
 		}
 		if alias, start, end := r.findIP(s, from, to, knownOnly); alias != "" {
@@ -187,6 +192,11 @@ func (r *Redactor) redactIPs(s string, knownOnly bool) string {
 		}
 	}
 	return sp.finish()
+}
+
+// hasIPSeparators reports whether s has a dot, as every IPv4 address does, or two colons, as every IPv6 address does.
+func hasIPSeparators(s string) bool {
+	return strings.IndexByte(s, '.') >= 0 || strings.Count(s, ":") >= 2
 }
 
 func isIPByte(c byte) bool {
@@ -198,7 +208,9 @@ func isIPByte(c byte) bool {
 func (r *Redactor) findIP(s string, from, to int, knownOnly bool) (alias string, start, end int) {
 	addr, start, end := findIPv6(s, from, to)
 	if addr.IsValid() {
-		if end < len(s) && (isWordByte(s[end]) || s[end] == '-') || !isPlausibleIPv6(s[start:end]) {
+		next := byteAt(s, end)
+		wordContinues := isWordByte(next) || next == '-'
+		if wordContinues || !isPlausibleIPv6(s[start:end]) {
 			return "", 0, 0
 		}
 		end = zoneEnd(s, end)
@@ -214,13 +226,7 @@ func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
 	if run := s[from:to]; strings.Count(run, ":") < 2 || !strings.ContainsAny(run, "0123456789") {
 		return netip.Addr{}, 0, 0
 	}
-	start, end = from, to
-	for end > start && (s[end-1] == '.' || s[end-1] == ':' && (end < start+2 || s[end-2] != ':')) {
-		end--
-	}
-	for start < end && (s[start] == '.' || s[start] == ':' && s[start+1] != ':') {
-		start++
-	}
+	start, end = trimIPv6Punctuation(s, from, to)
 	if start > 0 && isWordByte(s[start-1]) && !followsEscape(s, start) { // "node:fd00::1": the run starts inside a word
 		start += strings.IndexByte(s[start:end], ':') + 1
 	}
@@ -231,6 +237,19 @@ func findIPv6(s string, from, to int) (addr netip.Addr, start, end int) {
 		return addr, start, end
 	}
 	return netip.Addr{}, 0, 0
+}
+
+// trimIPv6Punctuation returns the bounds of s[start:end] without the dots and single colons around it. A double colon
+// is part of the address, as in ::1 and fd00::.
+func trimIPv6Punctuation(s string, start, end int) (int, int) {
+	isPunctuation := func(c byte) bool { return c == '.' || c == ':' }
+	for start < end && isPunctuation(s[end-1]) && !strings.HasSuffix(s[start:end], "::") {
+		end--
+	}
+	for start < end && isPunctuation(s[start]) && !strings.HasPrefix(s[start:end], "::") {
+		start++
+	}
+	return start, end
 }
 
 // zoneEnd returns the end of the IPv6 zone, such as %eth0, that starts at s[i], or i if there is none.
@@ -248,8 +267,7 @@ func zoneEnd(s string, i int) int {
 // findIPv4 returns the first IPv4 address in s[from:to] and its start and end in s, or the zero Addr.
 func findIPv4(s string, from, to int) (addr netip.Addr, start, end int) {
 	for start = from; start < to; start++ {
-		inWord := start > 0 && isWordByte(s[start-1]) && s[start-1] != '_' && !followsEscape(s, start)
-		if !isDigit(s[start]) || inWord || start > 0 && s[start-1] == '.' {
+		if !isDigit(s[start]) || continuesWordOrNumber(s, start) {
 			continue
 		}
 		end = start
@@ -267,6 +285,16 @@ func findIPv4(s string, from, to int) (addr netip.Addr, start, end int) {
 		start = end
 	}
 	return netip.Addr{}, 0, 0
+}
+
+// continuesWordOrNumber reports whether s[i] follows a dot, a letter or a digit. An underscore separates words, as in
+// peer_10.0.0.1, and so does an escape such as \n.
+func continuesWordOrNumber(s string, i int) bool {
+	previous := byteAt(s, i-1)
+	if previous == '.' {
+		return true
+	}
+	return isWordByte(previous) && previous != '_' && !followsEscape(s, i)
 }
 
 // isPlausibleIPv6 reports whether s, which parses as IPv6, is likely to be an address rather than text such as a::b.
@@ -303,9 +331,12 @@ var versionWords = strings.Fields(`version release build ver rev revision oid sc
 func followsVersionWord(s string, i int) bool {
 	p := strings.ToLower(strings.TrimRight(s[max(0, i-24):i], ` :="'[(`))
 	for _, w := range versionWords {
-		// "ver" must not match "server"
 		before, ok := strings.CutSuffix(p, w)
-		if ok && (len(w) > 3 || before == "" || !isWordByte(before[len(before)-1])) {
+		if !ok {
+			continue
+		}
+		isWholeWord := !isWordByte(byteAt(before, len(before)-1))
+		if isWholeWord || len(w) > 3 { // "ver" must not match "server"
 			return true
 		}
 	}

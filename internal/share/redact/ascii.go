@@ -5,6 +5,37 @@ import (
 	"strings"
 )
 
+// byteAt returns s[i], or 0 if i is outside s.
+func byteAt(s string, i int) byte {
+	if i < 0 || i >= len(s) {
+		return 0
+	}
+	return s[i]
+}
+
+// startsWithShape reports whether s starts with shape, in which 0 stands for any digit and ? for any byte.
+func startsWithShape(s, shape string) bool {
+	if len(s) < len(shape) {
+		return false
+	}
+	for i := range len(shape) {
+		switch shape[i] {
+		case '?', s[i]:
+		case '0':
+			if !isDigit(s[i]) {
+				return false
+			}
+		default:
+			return false
+		}
+	}
+	return true
+}
+
+func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
+
+func isUpper(c byte) bool { return c >= 'A' && c <= 'Z' }
+
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
 // isDigits reports whether s consists of one or more ASCII digits.

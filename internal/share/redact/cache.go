@@ -69,8 +69,12 @@ func (r *Redactor) testAndMarkSeen(s string) bool {
 // that are long or seen for the first time, and those whose redaction had a side effect: it added a value or reported
 // an unknown word.
 func (r *Redactor) storeCache(m resultCache, s, out string, since checkpoint) {
-	if r.plain || len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) || since.numNoted != r.numNoted ||
-		since.numEntries != len(r.aliases.entries) && out != s {
+	if r.plain || len(s) > maxCachedTextBytes || !r.testAndMarkSeen(s) {
+		return
+	}
+	notedWord := since.numNoted != r.numNoted
+	addedValue := since.numEntries != len(r.aliases.entries) && out != s
+	if notedWord || addedValue {
 		return
 	}
 	if r.cacheBudget -= len(s) + len(out) + cacheEntryOverhead; r.cacheBudget < 0 {

@@ -26,7 +26,8 @@ func (r *Redactor) redactDomains(s string, knownOnly bool) string {
 		if from > 1 && s[from-1] == '\\' && strings.IndexByte("nrt", s[from]) >= 0 {
 			from++
 		}
-		if to-from < 4 || to-from > 253 || to < len(s) && s[to] == '(' {
+		isFunctionCall := byteAt(s, to) == '('
+		if to-from < 4 || to-from > 253 || isFunctionCall {
 			continue
 		}
 		name := r.leadingDomain(s[from:to])
@@ -65,16 +66,29 @@ func (r *Redactor) leadingDomain(name string) string {
 		}
 		return name
 	}
+	return r.domainOfFileName(name)
+}
+
+// domainOfFileName returns the longest DNS name that precedes a file extension in name, or "".
+func (r *Redactor) domainOfFileName(name string) string {
 	inFileName := false
 	for end := len(name) - 1; end > 0; end-- {
 		if c := name[end]; c != '.' && c != '-' && c != '_' {
 			continue
 		}
-		extension := name[end+1 : lettersEnd(name, end+1)]
-		inFileName = inFileName || name[end] == '.' && fileExtensions[extension] && !programExtensions[extension]
+		if !inFileName && name[end] == '.' {
+			extension := name[end+1 : lettersEnd(name, end+1)]
+			inFileName = fileExtensions[extension] && !programExtensions[extension]
+		}
+		stem := name[:end]
+		if !inFileName || !isDomain(stem) {
+			continue
+		}
+		if hostOnlyTLDs[lastLabel(stem)] {
+			return stem
+		}
 		// The names of files also have parts such as ca and dev: root.ca.cert, values.acme.dev.yaml.
-		if stem := name[:end]; inFileName && isDomain(stem) &&
-			(hostOnlyTLDs[lastLabel(stem)] || strings.Count(stem, ".") > 1 && !r.isCommonCompound(stem)) {
+		if strings.Count(stem, ".") > 1 && !r.isCommonCompound(stem) {
 			return stem
 		}
 	}
@@ -152,8 +166,12 @@ func isDomain(s string) bool {
 		return false
 	}
 	switch {
-	case ambiguousTLDs[strings.ToLower(tld)]: // reject identifiers such as "target.ID" and "edge.api"
-		return lower && !allUpper && (strings.Count(s, ".") >= 2 || strings.ContainsAny(s[:at], "-0123456789"))
+	case ambiguousTLDs[strings.ToLower(tld)]:
+		if !lower || allUpper {
+			return false // an identifier such as target.ID
+		}
+		// Two plain words, such as edge.api, are an identifier too.
+		return strings.Count(s, ".") >= 2 || strings.ContainsAny(s[:at], "-0123456789")
 	case allUpper:
 		return upper
 	}

@@ -162,7 +162,11 @@ func isPrintable(s string) bool {
 
 // isBinaryRune reports whether c is a control character that text does not have.
 func isBinaryRune(c rune) bool {
-	return c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b || c == 0x7f
+	switch c {
+	case '\n', '\r', '\t', 0x1b: // ESC starts a color code
+		return false
+	}
+	return c < ' ' || c == 0x7f
 }
 
 // base64Values holds the value of each character of the standard and the URL alphabet.

@@ -34,8 +34,11 @@ func (r *Redactor) DeclareEntities(entities []diagnosis.Entity) {
 			values = []string{e.Name} // a name or an ID
 		}
 		for _, v := range values {
+			if r.mode < Strict && isGeneratedID(v) {
+				continue // only strict mode hides generated IDs
+			}
 			numbered := class == Router && !e.Logged && strings.ContainsAny(v, "0123456789") // er2
-			if (r.mode >= Strict || !isGeneratedID(v)) && (numbered || !r.onlyCommonWords(v)) {
+			if numbered || !r.onlyCommonWords(v) {
 				r.Declare(class, v)
 			}
 		}
@@ -71,8 +74,12 @@ func (r *Redactor) DeclareAffected(res *diagnosis.Result) {
 func (r *Redactor) linkAliases() {
 	for _, l := range r.links {
 		name := r.aliases.find(l.name)
-		if name == nil || !l.declared && !name.searchable && r.mode < Strict || r.isExempt(name.class, l.name) ||
-			r.isExempt(l.class, l.id) || len(l.id) < minSearchBytes || r.isCommonWord(l.id) {
+		if name == nil || r.isExempt(name.class, l.name) || r.isExempt(l.class, l.id) {
+			continue
+		}
+		isPrivateName := l.declared || name.searchable || r.mode >= Strict
+		isDistinctiveID := len(l.id) >= minSearchBytes && !r.isCommonWord(l.id)
+		if !isPrivateName || !isDistinctiveID {
 			continue
 		}
 		class, alias := name.class, r.aliases.useAlias(name)

@@ -319,8 +319,12 @@ var secretHeaders = newStringSet(`cookie setcookie authorization proxyauthorizat
 // learnArguments learns from a JSON array of command-line arguments by joining them, so that the patterns for commands
 // can match.
 func (r *Redactor) learnArguments(s, key string, depth int) {
-	if !r.learning || !strings.HasPrefix(normalizeKey(key), "arg") && !strings.HasPrefix(normalizeKey(key), "c") ||
-		depth > maxDepth {
+	if !r.learning || depth > maxDepth {
+		return
+	}
+	key = normalizeKey(key)
+	mayHoldCommand := strings.HasPrefix(key, "arg") || strings.HasPrefix(key, "c") // args, argv, cmd, command
+	if !mayHoldCommand {
 		return
 	}
 	var args []string

@@ -21,7 +21,9 @@ func isRecord(ms []jsonMember) bool {
 			event = true
 		}
 	}
-	return message && level || namespace && event
+	isLogRecord := message && level
+	isEvent := namespace && event
+	return isLogRecord || isEvent
 }
 
 // appendJSONRecord appends the redacted JSON record s, or an object nested in one, whose members are
@@ -71,13 +73,24 @@ func (r *Redactor) appendRecordValue(dst []byte, k *fieldInfo, raw string, depth
 	case '[':
 		return r.appendRecordArray(dst, k, raw, depth+1)
 	}
-	if k.class == Secret && raw != "null" && raw != "true" && raw != "false" ||
-		(k.class == User || k.class == Identity) && len(raw) > 2 && isDigits(raw) {
+	if isPrivateLiteral(k.class, raw) {
 		if out := r.replaceValue(k.class, raw); out != raw {
 			return strconv.AppendQuote(dst, out)
 		}
 	}
 	return append(dst, raw...)
+}
+
+// isPrivateLiteral reports whether raw, an unquoted JSON value in a field of class c, must be replaced: a numeric
+// password, for example, or the number of a user.
+func isPrivateLiteral(c Class, raw string) bool {
+	switch c {
+	case Secret:
+		return raw != "null" && raw != "true" && raw != "false"
+	case User, Identity:
+		return len(raw) > 2 && isDigits(raw)
+	}
+	return false
 }
 
 // appendRecordArray appends the redacted JSON array s, treating each element as a value of field k.
@@ -184,7 +197,8 @@ func (r *Redactor) appendField(dst []byte, k *fieldInfo, v string, depth int) []
 	if k.holds == holdsHeader && !k.isNodeName && isRecordHeader(v) {
 		return append(dst, v...)
 	}
-	if k.holds == holdsPrivate && len(v) < minCachedValueBytes || r.current == nil || depth > maxCachedDepth {
+	isFasterUncached := k.holds == holdsPrivate && len(v) < minCachedValueBytes
+	if isFasterUncached || r.current == nil || depth > maxCachedDepth {
 		return r.appendFieldUncached(dst, k, v, depth)
 	}
 	if k.generation != r.cacheGeneration || k.cache == nil {

@@ -51,22 +51,29 @@ func (r *Redactor) redactPairs(s string, depth int) string {
 // endsInQueryParam reports whether s ends in ?name= or &name=.
 func endsInQueryParam(s string) bool {
 	s, ok := strings.CutSuffix(s, "=")
+	if !ok {
+		return false
+	}
 	start := len(s)
 	for start > 0 && isWordByte(s[start-1]) {
 		start--
 	}
-	return ok && start > 0 && start < len(s) && (s[start-1] == '?' || s[start-1] == '&')
+	hasName := start < len(s)
+	return hasName && hasAnySuffix(s[:start], "?", "&")
 }
 
 // classOfFreeTextKey returns the class of the values of a key in free text, or "" if the key implies none. The
 // distinguished name attributes O, OU and CN count only in uppercase.
 func (r *Redactor) classOfFreeTextKey(key string) Class {
 	info := r.lookupKey(key)
-	if f := info.normalized; (f == "o" || f == "ou" || f == "cn") && key != strings.ToUpper(key) {
+	if isDistinguishedNameKey(info.normalized) && key != strings.ToUpper(key) {
 		return ""
 	}
 	return info.class
 }
+
+// isDistinguishedNameKey reports whether a normalized key is an attribute that names a certificate's owner.
+func isDistinguishedNameKey(key string) bool { return key == "cn" || key == "o" || key == "ou" }
 
 // dnAttributeClass returns the class of key if the equals sign at s[i] belongs to a distinguished name, such as
 // uid=rcasas,ou=People,dc=acme. It returns "" otherwise, because these short keys are ambiguous elsewhere.
@@ -115,7 +122,7 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 	case Secret:
 		f := normalizeKey(key)
 		if !delimited {
-			if w := strings.ToLower(strings.Trim(v, ".,;")); r.commonWords[w] || proseWords[w] {
+			if r.isProseWord(strings.ToLower(strings.Trim(v, ".,;"))) {
 				return v
 			}
 			isEnglishWord := ambiguousSecretKeys[f] || strings.Contains(f, "token") && !strings.ContainsAny(key, "-_")
@@ -123,8 +130,8 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 				return v
 			}
 		}
-		if !isCredentialHeader(f) && (strings.HasPrefix(v, "%!") || strings.HasPrefix(v, "0x") && len(v) <= 18) {
-			return v // a formatting error or a Go pointer
+		if !isCredentialHeader(f) && isFormattingArtifact(v) {
+			return v
 		}
 		return r.replaceValue(Secret, v)
 	case Node, ID, Fingerprint:
@@ -132,12 +139,24 @@ func (r *Redactor) redactPairValue(class Class, key, v string, delimited bool, d
 			return v
 		}
 	default:
-		if w := strings.ToLower(v); !delimited && (r.commonWords[w] || proseWords[w] || strings.Contains(v, "(")) {
+		if delimited {
+			break
+		}
+		if r.isProseWord(strings.ToLower(v)) || strings.Contains(v, "(") {
 			return v
 		}
 	}
 	return r.redactField(key, class, v, depth)
 }
+
+// isFormattingArtifact reports whether v is what Go prints in place of a value: %!s(MISSING), or a pointer.
+func isFormattingArtifact(v string) bool {
+	isPointer := strings.HasPrefix(v, "0x") && len(v) <= len("0x0123456789abcdef")
+	return isPointer || strings.HasPrefix(v, "%!")
+}
+
+// isProseWord reports whether a lowercase word is in the dictionary or in proseWords.
+func (r *Redactor) isProseWord(word string) bool { return r.commonWords[word] || proseWords[word] }
 
 // ambiguousSecretKeys holds the names of secrets that also precede a colon in ordinary error messages.
 var ambiguousSecretKeys = newStringSet(`auth sig signature nonce seed salt pass pin`)
@@ -203,7 +222,7 @@ func valueAfter(s string, i int, key string) (from, to int) {
 		return start, end
 	}
 	to = unquotedValueEnd(s, from, isCredentialHeader(key))
-	if s[i] == '=' && (key == "cn" || key == "o" || key == "ou") {
+	if s[i] == '=' && isDistinguishedNameKey(key) {
 		to = capitalizedWordsEnd(s, to)
 	}
 	return from, to
@@ -285,8 +304,12 @@ func unquotedValueEnd(s string, from int, header bool) int {
 		if header && skipQuotedParam(s, &to) { // Digest username="carol", response="…"
 			continue
 		}
+		isQuote := c == '"' || c == '\''
 		isEscape := c == '\\' && to+1 < len(s) && strings.IndexByte(`nrt"`, s[to+1]) >= 0
-		if c == '"' || c == '\n' || c == '\'' || isEscape || !header && strings.IndexByte(" \t,;&)}]<>|", c) >= 0 {
+		if isQuote || isEscape || c == '\n' {
+			break
+		}
+		if !header && strings.IndexByte(" \t,;&)}]<>|", c) >= 0 {
 			break
 		}
 	}
@@ -298,13 +321,15 @@ func unquotedValueEnd(s string, from int, header bool) int {
 
 // capitalizedWordsEnd returns the end of the capitalized words that follow s[:i], as in CN=Lucia Perez,O=Kappa Bank SA.
 func capitalizedWordsEnd(s string, i int) int {
-	for i+1 < len(s) && s[i] == ' ' && (s[i+1] >= 'A' && s[i+1] <= 'Z' || s[i+1] >= 0x80 || isDigit(s[i+1])) {
+	startsWord := func(c byte) bool { return isUpper(c) || isDigit(c) || c >= 0x80 }
+	continuesWord := func(c byte) bool { return isHostByte(c) || c == '\'' || c >= 0x80 }
+	for byteAt(s, i) == ' ' && startsWord(byteAt(s, i+1)) {
 		end := i + 1
-		for end < len(s) && (isWordByte(s[end]) || s[end] == '.' || s[end] == '-' || s[end] == '\'' || s[end] >= 0x80) {
+		for end < len(s) && continuesWord(s[end]) {
 			end++
 		}
-		if end < len(s) && (s[end] == ':' || s[end] == '=') {
-			break
+		if next := byteAt(s, end); next == ':' || next == '=' {
+			break // the word is the next key
 		}
 		i = end
 	}
@@ -317,7 +342,7 @@ const maxObjectScan = 8 << 10
 // isUnterminatedObject reports whether s starts with a JSON object, possibly escaped, that does not end within
 // maxObjectScan bytes.
 func isUnterminatedObject(s string) bool {
-	if len(s) < 2 || s[0] != '{' || s[1] != '"' && s[1] != '\\' {
+	if !strings.HasPrefix(s, `{"`) && !strings.HasPrefix(s, `{\`) {
 		return false
 	}
 	open := 0

@@ -155,7 +155,7 @@ func (r *Redactor) redactField(key string, class Class, s string, depth int) str
 	if s == "" {
 		return s
 	}
-	if class == "" && r.lookupKey(key).harmless && (isRecordHeader(s) || isVersionQuad(key, s)) {
+	if class == "" && r.isHarmlessField(key, s) {
 		return s
 	}
 	if class != "" && class.minMode() > r.mode { // the value is kept, but may contain a secret
@@ -188,6 +188,14 @@ func (r *Redactor) redactField(key string, class Class, s string, depth int) str
 		return r.replaceValue(class, s)
 	}
 	return r.redactNameField(class, s, depth)
+}
+
+// isHarmlessField reports whether both the key and the value of a field are those of a record's header or a version.
+func (r *Redactor) isHarmlessField(key, value string) bool {
+	if !r.lookupKey(key).harmless {
+		return false
+	}
+	return isRecordHeader(value) || isVersionQuad(key, value)
 }
 
 // redactNameField redacts the value of a field that holds the name of a user, identity, service or router.
@@ -278,16 +286,15 @@ func (r *Redactor) redactHostPort(s string) string {
 
 // looksLikeHost reports whether s has the syntax of a hostname or wildcard name and contains at least one letter.
 func looksLikeHost(s string) bool {
-	letter := false
-	for i := 0; i < len(s); i++ {
-		c := s[i]
-		if c|0x20 >= 'a' && c|0x20 <= 'z' {
-			letter = true
-		} else if (c < '0' || c > '9') && c != '.' && c != '-' && c != '_' && (c != '*' || i > 0) {
+	name := strings.TrimPrefix(s, "*")
+	hasLetter := false
+	for i := range len(name) {
+		if !isHostByte(name[i]) {
 			return false
 		}
+		hasLetter = hasLetter || isLetter(name[i])
 	}
-	return letter && len(s) <= 253
+	return hasLetter && len(s) <= 253
 }
 
 // isBlankSecret reports whether s stands for an absent or masked secret, such as "null" or "****".

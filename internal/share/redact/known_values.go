@@ -44,7 +44,7 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 		return
 	}
 	c, text := v.class, v.text
-	tooShort := len(text) < minSearchBytes || isDigits(text) && len(text) < 6 || c == Secret && len(text) < 4
+	tooShort := len(text) < minDistinctiveBytes(c, text)
 	tooLong := len(text) > maxSearchBytes || strings.Contains(text, "\n")
 	if tooShort || tooLong || c == IP {
 		return // ambiguous, or found by other means
@@ -73,6 +73,17 @@ func (r *Redactor) indexForFreeTextSearch(v *aliasEntry) {
 	if !r.learning {
 		r.clearCaches()
 	}
+}
+
+// minDistinctiveBytes returns the length below which text, a value of class c, could occur in free text by chance.
+func minDistinctiveBytes(c Class, text string) int {
+	switch {
+	case isDigits(text):
+		return 6 // longer than a port
+	case c == Secret:
+		return 4
+	}
+	return minSearchBytes
 }
 
 // redactKnownInTail replaces the learned private values in dst[from:] and returns the updated slice. Text that was kept
@@ -118,7 +129,7 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 		}
 		for _, n := range lengths {
 			end := i + n
-			if end > len(s) || end < len(s) && isWordByte(s[end]) && isWordByte(s[end-1]) {
+			if end > len(s) || endsInsideWord(s, end) {
 				continue
 			}
 			at, known := r.aliases.positions[string(low[:n])]
@@ -126,8 +137,7 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 				continue
 			}
 			v := &r.aliases.entries[at]
-			if !v.searchable || v.matchCase && s[i:end] != v.text || r.isExempt(v.class, s[i:end]) ||
-				isAliasPrefix(s, i, end) || r.isOwnWord(s, i, end) {
+			if !r.isPrivateOccurrence(v, s, i, end) {
 				continue
 			}
 			alias := r.aliases.aliasFor(v.class, v.text)
@@ -144,10 +154,33 @@ func (r *Redactor) redactIndexed(index *valueIndex, s string) string {
 	return sp.finish()
 }
 
+// endsInsideWord reports whether s[:end], which is not empty, ends in the middle of a word of s.
+func endsInsideWord(s string, end int) bool {
+	return end < len(s) && isWordByte(s[end]) && isWordByte(s[end-1])
+}
+
+// isPrivateOccurrence reports whether s[from:to], which equals v except in case, must be replaced.
+func (r *Redactor) isPrivateOccurrence(v *aliasEntry, s string, from, to int) bool {
+	if !v.searchable {
+		return false
+	}
+	if v.matchCase && s[from:to] != v.text {
+		return false // "Max" is a name, "max" is not
+	}
+	if r.isExempt(v.class, s[from:to]) {
+		return false
+	}
+	writtenByZlog := isAliasPrefix(s, from, to) || r.isOwnWord(s, from, to)
+	return !writtenByZlog
+}
+
 // followsEscape reports whether s[i] follows a backslash escape such as \n or \u003e, and so may start a word.
 func followsEscape(s string, i int) bool {
-	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 ||
-		i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'
+	if i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 {
+		return true
+	}
+	start := i - len(`\u003e`)
+	return start >= 0 && s[start:start+2] == `\u`
 }
 
 // isAliasPrefix reports whether s[i:end] is the class in an alias such as secret-4.

@@ -38,9 +38,7 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 	if out, ok := r.appendMessage(dst, s, 0); ok {
 		return out
 	}
-	word := strings.TrimSpace(s)
-	// a lone word continues a multiline message
-	all := r.mode >= Strict || r.current != nil && couldBeNodeName(word) && !isGeneratedID(word)
+	all := r.mode >= Strict || r.isLoneName(s)
 	out := r.redactUnknownWords(r.redactTerminalNames(r.redactCommandLine(r.redactUntilStable(s, 0))), all)
 	for range 3 { // replacing a word such as "build" can expose an address
 		next := r.redactUnknownWords(r.redactUntilStable(out, 0), all)
@@ -50,4 +48,10 @@ func (r *Redactor) appendRedacted(dst []byte, s string) []byte {
 		out = next
 	}
 	return append(dst, out...)
+}
+
+// isLoneName reports whether a log line is a single word that may be a name. Such a word continues a multiline message.
+func (r *Redactor) isLoneName(line string) bool {
+	word := strings.TrimSpace(line)
+	return r.current != nil && couldBeNodeName(word) && !isGeneratedID(word)
 }

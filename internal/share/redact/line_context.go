@@ -97,22 +97,27 @@ func endOfValueAt(s string, at int, values []aliasEntry) int {
 
 // replaceWord replaces value wherever it appears in s other than within a longer word or an alias.
 func (r *Redactor) replaceWord(s string, c Class, value string) string {
+	if value == "" {
+		return s
+	}
+	isInWord := func(i int) bool { return isWordByte(byteAt(s, i)) || byteAt(s, i) == '-' }
+	startsWord := func(i int) bool { return !isInWord(i-1) || followsEscape(s, i) }
 	sp := splicer{src: s}
-	for to := 0; value != ""; {
+	for to := 0; ; {
 		i := strings.Index(s[to:], value)
 		if i < 0 {
-			break
+			return sp.finish()
 		}
 		from := to + i
 		to = from + len(value)
-		joins := func(i int) bool { return i >= 0 && i < len(s) && (isWordByte(s[i]) || s[i] == '-') }
-		startsWord := func(i int) bool { return !joins(i-1) || followsEscape(s, i) }
-		afterFlag := from >= 2 && s[from-2] == '-' && startsWord(from-2) // -pPASSWORD
-		if (afterFlag || startsWord(from)) && !joins(to) {
+		if isInWord(to) {
+			continue
+		}
+		afterFlag := byteAt(s, from-2) == '-' && startsWord(from-2) // -pPASSWORD
+		if afterFlag || startsWord(from) {
 			sp.replace(from, to, r.replaceValue(c, value))
 		}
 	}
-	return sp.finish()
 }
 
 // probe returns the values that redact finds, without learning them. They are valid until the next call.

@@ -50,13 +50,22 @@ func (r *Redactor) unterminatedSecretStart(s string) int {
 		if key == "" || r.classOf(key) != Secret {
 			continue
 		}
-		from := skipSpace(s, i+1)
-		if from < len(s) && (s[from] == '{' || s[from] == '[') && jsonEnd(s, from, 0) < 0 &&
-			(s[from] == '{' || strings.IndexByte(s[from:], ']') < 0) {
+		if from := skipSpace(s, i+1); opensUnterminatedValue(s, from) {
 			return from
 		}
 	}
 	return len(s)
+}
+
+// opensUnterminatedValue reports whether s[i] opens an object or array that does not end in s.
+func opensUnterminatedValue(s string, i int) bool {
+	switch byteAt(s, i) {
+	case '{':
+		return jsonEnd(s, i, 0) < 0
+	case '[': // it need not be JSON: password=[violet lantern]
+		return strings.IndexByte(s[i:], ']') < 0
+	}
+	return false
 }
 
 // partialValueStart returns the offset of a suffix of s that is the beginning of a known value, or len(s) if there is

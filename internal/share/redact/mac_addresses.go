@@ -9,7 +9,12 @@ var macPattern = newLazyRegexp(
 // redactMACs replaces the MAC addresses in s that have separators.
 func (r *Redactor) redactMACs(s string) string {
 	for i := 2; i+14 < len(s); i++ {
-		if c := s[i]; (c == ':' || c == '-') && s[i+3] == c && s[i+6] == c && s[i+9] == c && s[i+12] == c {
+		separator := s[i]
+		if separator != ':' && separator != '-' {
+			continue
+		}
+		// The pattern is slow, so first look for the other four separators of 3c:22:fb:9a:10:7f.
+		if s[i+3] == separator && s[i+6] == separator && s[i+9] == separator && s[i+12] == separator {
 			return r.replaceMatches(s, macPattern, func(v string) string { return r.replaceValue(Device, v) })
 		}
 	}
@@ -18,11 +23,15 @@ func (r *Redactor) redactMACs(s string) string {
 
 // isSeparatedMAC reports whether v has the form 3c:22:fb:9a:10:7f, 3C-22-FB-9A-10-7F or 3c22.fb9a.107f.
 func isSeparatedMAC(v string) bool {
-	switch {
-	case len(v) == 17 && (v[2] == ':' || v[2] == '-') && v[5] == v[2] && v[14] == v[2]:
-		return isBareMAC(strings.ReplaceAll(v, v[2:3], ""))
-	case len(v) == 14 && v[4] == '.' && v[9] == '.':
-		return isBareMAC(strings.ReplaceAll(v, ".", ""))
+	switch len(v) {
+	case len("3c:22:fb:9a:10:7f"):
+		separator := v[2]
+		if separator != ':' && separator != '-' {
+			return false
+		}
+		return v[5] == separator && v[14] == separator && isBareMAC(strings.ReplaceAll(v, v[2:3], ""))
+	case len("3c22.fb9a.107f"):
+		return v[4] == '.' && v[9] == '.' && isBareMAC(strings.ReplaceAll(v, ".", ""))
 	}
 	return false
 }

@@ -76,8 +76,13 @@ func (r *Redactor) appendPlaceholder(dst []byte, p *placeholder, v string, depth
 // holdsMessageText reports whether a placeholder matched more than a value: an address followed by an error, or a piece
 // of a longer message that resembles the statement, such as "service 'wiki' (dial failed".
 func holdsMessageText(v string) bool {
-	return strings.Contains(v, ": ") || strings.Contains(v, " ") &&
-		(strings.Count(v, "(") != strings.Count(v, ")") || strings.Contains(v, " '"))
+	if !strings.Contains(v, " ") {
+		return false
+	}
+	if strings.Contains(v, ": ") || strings.Contains(v, " '") { // an error or another quoted value follows
+		return true
+	}
+	return strings.Count(v, "(") != strings.Count(v, ")")
 }
 
 // appendPresumedHarmless appends the value of a field or placeholder that should hold nothing private. Addresses and

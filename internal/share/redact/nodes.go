@@ -48,7 +48,9 @@ func (r *Redactor) DeclareNodes(res *diagnosis.Result, dir string) {
 		// The name of a certificate or list tells the checks which node it belongs to.
 		stem := fileStem(s.Name)
 		ofServer := s.Evidence && !evidence.Kind(s.Format).IsClientState() && !evidence.Kind(s.Format).IsUnused()
-		if (ofServer && !r.hasNameWord(stem) || r.isCommonText(stem)) && r.aliases.find(stem) == nil {
+		namesOnlyServer := ofServer && !r.hasNameWord(stem)
+		isPublic := namesOnlyServer || r.isCommonText(stem)
+		if isPublic && r.aliases.find(stem) == nil {
 			r.KeepNodeNames(stem)
 		}
 		for _, stem := range pathStems(s.Name, dir) {
@@ -110,8 +112,16 @@ func nameWithoutPath(n *diagnosis.Node) string {
 // isGenericName reports whether the name of a node identifies no one. A client's name may join common words, as in
 // max-pc, so it is generic only if it is a single word or names an OpenZiti program.
 func (r *Redactor) isGenericName(name string, isClient bool) bool {
-	return name == diagnosis.ThisNode || r.isCommonWord(name) ||
-		r.isCommonText(name) && (!isClient || isProgramName(name) || !strings.ContainsFunc(name, unicode.IsLetter))
+	if name == diagnosis.ThisNode || r.isCommonWord(name) {
+		return true
+	}
+	if !r.isCommonText(name) {
+		return false
+	}
+	if isClient {
+		return isProgramName(name) || !strings.ContainsFunc(name, unicode.IsLetter)
+	}
+	return true
 }
 
 func isProgramName(name string) bool {

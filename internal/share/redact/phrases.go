@@ -85,7 +85,7 @@ func (r *Redactor) redactNamesInProse(s string) string {
 			return r.replaceValue(p.class, v)
 		})
 	}
-	if len(s) > 20 && (s[0] == '<' || s[0] >= 'A' && s[0] <= 'Z' || isDigit(s[0])) {
+	if mayHaveSyslogPrefix(s) {
 		s = r.replaceMatches(s, syslogHostPattern, func(v string) string {
 			// a log level or a container's stream
 			if levelNames[strings.ToUpper(v)] || v == "stdout" || v == "stderr" || !looksLikeHost(v) {
@@ -95,6 +95,14 @@ func (r *Redactor) redactNamesInProse(s string) string {
 		})
 	}
 	return s
+}
+
+// mayHaveSyslogPrefix reports whether s may start with a priority such as <30>, a month or a year.
+func mayHaveSyslogPrefix(s string) bool {
+	if len(s) <= 20 {
+		return false
+	}
+	return s[0] == '<' || isUpper(s[0]) || isDigit(s[0])
 }
 
 // startsWithAlias reports whether v is a dotted name whose first label has already been replaced by an alias.

@@ -9,7 +9,7 @@ import (
 // Class Word means that the kind of value is unknown.
 func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byte {
 	switch {
-	case v == "" || c != Secret && isScalar(v) && (!c.isPersonal() || !isDigits(v)):
+	case v == "" || isPublicScalar(c, v):
 		return append(dst, v...)
 	case c == Secret && isBlankSecret(v):
 		return append(dst, v...)
@@ -31,6 +31,15 @@ func (r *Redactor) appendPrivate(dst []byte, c Class, v string, depth int) []byt
 	return r.appendUnaliasedValue(dst, c, v, depth)
 }
 
+// isPublicScalar reports whether v, a value of class c, is a number, time or other scalar that identifies no one.
+func isPublicScalar(c Class, v string) bool {
+	if c == Secret || !isScalar(v) {
+		return false
+	}
+	isPersonalNumber := c.isPersonal() && isDigits(v)
+	return !isPersonalNumber
+}
+
 // appendUnaliasedValue appends the redacted form of a non-empty private value that has no alias, based on its form.
 func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int) []byte {
 	if strings.Contains(v, "->") && !strings.ContainsAny(v, "{ ") && depth <= maxDepth {
@@ -39,8 +48,7 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	if isSeparatedMAC(v) || c == Device && isBareMAC(v) {
 		return append(dst, r.replaceValue(Device, v)...)
 	}
-	mayBeID := c != Name && c != Host && c != Word && c != Device || hasHashLength(v)
-	if !c.isPersonal() && mayBeID && isGeneratedID(v) {
+	if mayBeID(c, v) && isGeneratedID(v) {
 		if r.mode >= Strict {
 			return append(dst, r.replaceValue(ID, v)...)
 		}
@@ -61,6 +69,18 @@ func (r *Redactor) appendUnaliasedValue(dst []byte, c Class, v string, depth int
 	}
 	r.learnHostOf(v)
 	return r.appendName(dst, c, v)
+}
+
+// mayBeID reports whether v can be an ID although its context gives it class c.
+func mayBeID(c Class, v string) bool {
+	if c.isPersonal() {
+		return false
+	}
+	switch c {
+	case Name, Host, Word, Device: // a chosen name can look as random as a short ID
+		return hasHashLength(v)
+	}
+	return true
 }
 
 // beforeHost has what precedes the host in a URL, a transport address or a network error.
@@ -97,9 +117,7 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	if strings.IndexByte("{[&(", v[0]) >= 0 || strings.HasPrefix(v, "map[") {
 		return r.appendGoValue(dst, c, v, depth+1), true
 	}
-	// ch{ctrl}->u{classic}->i{x/y}, ziti-sdk-c[0]@pc7, zitiConn connId=1 svcId=wiki sourceIdentity=
-	if strings.IndexByte(v, '{') > 0 || strings.HasSuffix(v, "]") || strings.Contains(v, "]@") ||
-		strings.Contains(v, "=") && strings.Contains(v, " ") {
+	if mayBeStatement(v) {
 		if out, ok := r.appendMessage(dst, v, depth+1); ok {
 			return out, true
 		}
@@ -116,11 +134,23 @@ func (r *Redactor) appendComposite(dst []byte, c Class, v string, depth int) ([]
 	return dst, false
 }
 
+// mayBeStatement reports whether the value v has the punctuation of a statement with values of its own.
+func mayBeStatement(v string) bool {
+	if strings.IndexByte(v, '{') > 0 { // ch{ctrl}->u{classic}->i{x/y}
+		return true
+	}
+	if strings.HasSuffix(v, "]") || strings.Contains(v, "]@") { // ziti-sdk-c[0]@pc7
+		return true
+	}
+	return strings.Contains(v, "=") && strings.Contains(v, " ") // zitiConn connId=1 svcId=wiki sourceIdentity=
+}
+
 // appendName appends the alias for v. If v looks like a state or type, it replaces only the addresses in v, unless
 // class c marks it as the name of a person, device or OpenZiti entity.
 func (r *Redactor) appendName(dst []byte, c Class, v string) []byte {
 	isConstant := strings.Contains(v, "_") && strings.ToUpper(v) == v // CONTROLLER_UNAVAILABLE
-	isEntityName := (c == Node || c == Service || c == Router || c == Name) && couldBeNodeName(v) && !isConstant
+	isEntityClass := c == Node || c == Service || c == Router || c == Name
+	isEntityName := isEntityClass && couldBeNodeName(v) && !isConstant
 	if !c.isPersonal() && !isEntityName && r.isStateOrType(v) {
 		return append(dst, r.searchCommonText(v)...)
 	}
@@ -201,20 +231,35 @@ func (r *Redactor) appendAddress(dst []byte, v string, expectHost bool) ([]byte,
 		port, _, _ = strings.Cut(after, "/")
 		urlPath = after[len(port):]
 	}
-	if isPort && (len(port) > 5 || !isDigits(port)) ||
-		urlPath != "" && urlPath != "/" && !apiPathPattern.get().MatchString(urlPath) {
+	if isPort && !isPortNumber(port) {
 		return dst[:from], false
 	}
-	if a, ok := parseIP(host); ok {
-		if t := r.aliasForIP(a, host, false); t != "" {
-			host = t
-		}
-	} else if looksLikeHost(host) && (expectHost || isPort || isDomain(host)) {
-		host = r.redactHost(host)
-	} else if !strings.Contains(host, "%") || !r.isAlias(host) {
+	hasPath := urlPath != "" && urlPath != "/"
+	if hasPath && !apiPathPattern.get().MatchString(urlPath) {
+		return dst[:from], false
+	}
+	host, ok := r.redactAddressHost(host, expectHost || isPort)
+	if !ok {
 		return dst[:from], false
 	}
 	return r.appendURLPath(append(append(dst, host...), tail[:len(tail)-len(urlPath)]...), urlPath), true
+}
+
+func isPortNumber(s string) bool { return len(s) <= len("65535") && isDigits(s) }
+
+// redactAddressHost redacts the host part of an address, and reports whether it is an IP address or a hostname. If
+// expectHost is set, a single word also counts as a hostname.
+func (r *Redactor) redactAddressHost(host string, expectHost bool) (string, bool) {
+	if ip, ok := parseIP(host); ok {
+		if alias := r.aliasForIP(ip, host, false); alias != "" {
+			return alias, true
+		}
+		return host, true
+	}
+	if looksLikeHost(host) && (expectHost || isDomain(host)) {
+		return r.redactHost(host), true
+	}
+	return host, strings.Contains(host, "%") && r.isAlias(host)
 }
 
 // appendPath appends a redacted path. File extensions, and names that every installation has, are kept.
@@ -266,7 +311,10 @@ func (r *Redactor) appendPath(dst []byte, v string) []byte {
 
 // isWindowsPath reports whether v starts with a drive letter and a separator.
 func isWindowsPath(v string) bool {
-	return len(v) > 3 && !isNotLetter(rune(v[0])) && v[1] == ':' && (v[2] == '\\' || v[2] == '/')
+	if len(v) <= len(`C:\`) || !isLetter(v[0]) {
+		return false
+	}
+	return v[1:3] == `:\` || v[1:3] == ":/"
 }
 
 // appendGoValue appends a redacted struct, map or slice in the format of fmt's %v or %+v:
@@ -316,11 +364,15 @@ func goFieldAt(v string, i int) (string, int) {
 	for end < len(v) && (isWordByte(v[end]) || v[end] == '-') {
 		end++
 	}
-	if end == i || end == len(v) || v[end] != ':' || isDigit(v[i]) || isScheme(v[i:end]) ||
-		strings.HasPrefix(v[end:], "::") {
+	name := v[i:end]
+	if name == "" || byteAt(v, end) != ':' {
 		return "", i
 	}
-	return v[i:end], end + 1
+	// These colons belong to a value: 19:32:09, tls:ctrl1, fd00::1.
+	if isDigit(name[0]) || isScheme(name) || strings.HasPrefix(v[end:], "::") {
+		return "", i
+	}
+	return name, end + 1
 }
 
 // goValueEnd returns the end of the fmt-printed value that starts at v[i]. A named value ends at the next field or the

@@ -45,7 +45,11 @@ func isNumberTimeOrVersion(v string, i int) bool {
 		switch c := v[i]; {
 		case isDigit(c):
 			run++
-			if run > 8 && letters == 0 && dots == 0 || run > 12 {
+			maxDigits := 12
+			if letters == 0 && dots == 0 {
+				maxDigits = 8 // a longer plain number may be a phone or account number
+			}
+			if run > maxDigits {
 				return false
 			}
 			continue
@@ -54,8 +58,10 @@ func isNumberTimeOrVersion(v string, i int) bool {
 		case strings.IndexByte("hmsunµ\xc2%", c) >= 0: // 30m0s, 288.996ms, 12µs, 40%
 			letters++
 		case c == ':' && (i == 2 || i == 5): // 19:32:09
-		case c == '-' && dots == 2 && (strings.HasPrefix(v[i:], "-pre") || strings.HasPrefix(v[i:], "-rc")):
-			return len(v)-i < 8
+		case c == '-' && dots == 2: // 2.0.0-rc1
+			suffix := v[i:]
+			isPrerelease := strings.HasPrefix(suffix, "-pre") || strings.HasPrefix(suffix, "-rc")
+			return isPrerelease && len(suffix) < 8
 		default:
 			return false
 		}
@@ -76,8 +82,11 @@ func isGeneratedID(v string) bool {
 		return false
 	case len(v) >= 12 && isLowerHexWithDigit(v):
 		return true
+	case len(v) > 24 || !isRandomMixedCase(v):
+		return false
 	}
-	return len(v) <= 24 && isRandomMixedCase(v) && (!isDomain(v) || v != strings.ToLower(v)) // not db01.eu2.net
+	isHostname := isDomain(v) && v == strings.ToLower(v) // db01.eu2.net
+	return !isHostname
 }
 
 func isLowerHexWithDigit(v string) bool {
@@ -109,8 +118,16 @@ func isRandomMixedCase(v string) bool {
 			}
 		}
 	}
-	// a long ID may contain a word by chance
-	return changes >= 3 && longest < 5 || changes == 2 && longest < 3 || len(v) > 20 && changes >= 8 && longest < 7
+	// The more random v looks otherwise, the longer the word that it may contain by chance.
+	switch {
+	case changes >= 8 && len(v) > 20:
+		return longest < 7
+	case changes >= 3:
+		return longest < 5
+	case changes == 2:
+		return longest < 3
+	}
+	return false
 }
 
 // Character kinds in a generated ID. vowelFlag is combined with charLower or charUpper.
@@ -166,15 +183,28 @@ func (r *Redactor) isCommonCamelCase(s string) bool {
 	}
 	from := 0
 	for i := 1; i <= len(s); i++ {
-		if i < len(s) && (s[i] >= 'a' || s[i-1] < 'a' && (i+1 == len(s) || s[i+1] < 'a')) {
+		if i < len(s) && !startsCamelCaseWord(s, i) {
 			continue
 		}
-		if from == 0 && i == len(s) || i-from > 1 && !r.isCommonWord(s[from:i]) {
+		word := s[from:i]
+		if len(word) == len(s) {
+			return false // already looked up
+		}
+		if len(word) > 1 && !r.isCommonWord(word) {
 			return false
 		}
 		from = i
 	}
 	return true
+}
+
+// startsCamelCaseWord reports whether s[i] starts a new word in s, a run of letters. i is at least 1.
+func startsCamelCaseWord(s string, i int) bool {
+	isLower := func(c byte) bool { return c >= 'a' }
+	if isLower(s[i]) {
+		return false
+	}
+	return isLower(s[i-1]) || isLower(byteAt(s, i+1)) // the S of apiSession, or of APISession
 }
 
 // isCommonWord reports whether word is in the dictionary of non-private words, ignoring ASCII case.
@@ -191,7 +221,7 @@ func (r *Redactor) isCommonWord(word string) bool {
 
 // lettersEnd returns the end of the run of ASCII letters that starts at s[i].
 func lettersEnd(s string, i int) int {
-	for i < len(s) && s[i]|0x20 >= 'a' && s[i]|0x20 <= 'z' {
+	for i < len(s) && isLetter(s[i]) {
 		i++
 	}
 	return i
@@ -236,6 +266,12 @@ func isVersionQuad(before, v string) bool {
 // isRecordHeader reports whether v has the form of a record's time, level or source location. Such a value needs no
 // search, but the name of its field does not prove that: "file" may name a certificate, and "caller" a client.
 func isRecordHeader(v string) bool {
-	return lettersEnd(v, 0) == len(v) || isScalar(v) ||
-		v[0] != '*' && strings.IndexByte(v, ' ') < 0 && !strings.Contains(v, "://") && isSourceLocation(v)
+	if lettersEnd(v, 0) == len(v) || isScalar(v) { // a level or a time
+		return true
+	}
+	// A wildcard name, a sentence or a URL could pass for a source location.
+	if v[0] == '*' || strings.IndexByte(v, ' ') >= 0 || strings.Contains(v, "://") {
+		return false
+	}
+	return isSourceLocation(v)
 }

@@ -57,8 +57,7 @@ func (r *Redactor) redactArguments(sp *splicer, c *SecretCommand, at int) int {
 			if attached {
 				from, to, end = shellWordAt(s, from+len(name)+1)
 				secret = slices.Contains(c.Flags, name)
-			} else if c.Argument == 0 && slices.Contains(c.Flags, name) ||
-				c.Argument > 0 && name != "--" && !slices.Contains(c.Switches, name) {
+			} else if c.takesValue(name) {
 				flag = name
 			}
 		default:
@@ -73,6 +72,14 @@ func (r *Redactor) redactArguments(sp *splicer, c *SecretCommand, at int) int {
 		at = end
 	}
 	return next
+}
+
+// takesValue reports whether the word after flag is to be read as its value.
+func (c *SecretCommand) takesValue(flag string) bool {
+	if c.Argument == 0 { // arguments are not counted, so only the secret flags matter
+		return slices.Contains(c.Flags, flag)
+	}
+	return c.Argument > 0 && flag != "--" && !slices.Contains(c.Switches, flag)
 }
 
 // nextShellWord is like shellWordAt for the word after the blanks at s[at]. If the command ends there, end is at.

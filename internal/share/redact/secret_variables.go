@@ -12,11 +12,15 @@ var variableValuePattern = newLazyRegexp(`(?:^|\s)"?value"?: +(?:"((?:[^"\\]|\\.
 func endsInSecretName(line string) bool {
 	line = strings.TrimRight(line, " \t\r,\"'")
 	start := len(line)
-	for start > 0 && (isWordByte(line[start-1]) || line[start-1] == '-' || line[start-1] == '.') {
+	for start > 0 && isHostByte(line[start-1]) {
 		start--
 	}
-	return strings.HasSuffix(strings.TrimRight(line[:start], " \"':"), "name") &&
-		strings.Contains(line[max(0, start-3):start], ":") && secretClass(normalizeKey(line[start:])) == Secret
+	before, variable := line[:start], line[start:] // - name: ZITI_PWD
+	if !strings.HasSuffix(strings.TrimRight(before, " \"':"), "name") {
+		return false
+	}
+	followsColon := strings.Contains(before[max(0, start-3):], ":")
+	return followsColon && secretClass(normalizeKey(variable)) == Secret
 }
 
 // redactVariableValue replaces the value in a line that follows the name of a secret variable.

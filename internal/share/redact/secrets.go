@@ -133,9 +133,7 @@ func (r *Redactor) redactSecrets(s string) string {
 			continue
 		}
 		out := r.replaceMatches(s, p.re, func(v string) string {
-			if r.isAlias(v) || isBlankSecret(v) || p.condition == ifRandom && !looksRandom(v) ||
-				p.condition == ifAlphanumeric && !hasDigitAndNonNumeric(v) ||
-				p.condition >= ifNotProse && r.isProse(v) {
+			if r.isAlias(v) || isBlankSecret(v) || !r.meetsCondition(p.condition, v) {
 				return v
 			}
 			if p.keyword == "@" && r.isRedactedUserinfo(v) {
@@ -149,6 +147,19 @@ func (r *Redactor) redactSecrets(s string) string {
 		}
 	}
 	return s
+}
+
+// meetsCondition reports whether v, the match of a pattern with the given condition, is a secret.
+func (r *Redactor) meetsCondition(condition secretCondition, v string) bool {
+	switch condition {
+	case ifRandom:
+		return looksRandom(v)
+	case ifNotProse:
+		return !r.isProse(v)
+	case ifAlphanumeric:
+		return hasDigitAndNonNumeric(v) && !r.isProse(v)
+	}
+	return true
 }
 
 // oneTimeCodePattern matches a TOTP or recovery code in a field that is just called "code":
@@ -192,7 +203,7 @@ func (r *Redactor) isRedactedUserinfo(v string) bool {
 // isProse reports whether v consists of common words, as the end of "password is incorrect" does.
 func (r *Redactor) isProse(v string) bool {
 	for _, w := range strings.Fields(strings.ToLower(v)) {
-		if w = strings.Trim(w, ".,;!"); !r.commonWords[w] && !proseWords[w] {
+		if !r.isProseWord(strings.Trim(w, ".,;!")) {
 			return false
 		}
 	}

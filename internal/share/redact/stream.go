@@ -123,8 +123,7 @@ func (s *Stream) advance(line string, t *batchLine) string {
 	if s.inPEM || looksLikePEMBody(text) {
 		rest, end := cutPEMEnd(text)
 		s.headlessPEM = s.headlessPEM || !s.inPEM
-		if !end &&
-			(s.inPEMHeader || looksLikePEMBody(text) || isPEMBodyLine(text) && (!s.headlessPEM || looksRandom(text))) {
+		if !end && s.continuesPEM(text) {
 			s.inPEM, s.inPEMHeader = true, strings.HasSuffix(text, `\`)
 			t.inPEM, s.wrap.inSecret = true, true
 			if s.headlessPEM { // it may be a piece of a wrapped token, which a report quotes within its record
@@ -138,6 +137,18 @@ func (s *Stream) advance(line string, t *batchLine) string {
 	}
 	s.inPEM, t.wrapped = opensPEMBlock(text), s.findWrappedSecret(text)
 	return text
+}
+
+// continuesPEM reports whether line belongs to the current PEM block.
+func (s *Stream) continuesPEM(line string) bool {
+	if s.inPEMHeader || looksLikePEMBody(line) {
+		return true
+	}
+	if !isPEMBodyLine(line) {
+		return false
+	}
+	// Without a BEGIN line, a short line may be an ordinary word.
+	return !s.headlessPEM || looksRandom(line)
 }
 
 // trailingSensitiveKey returns the JSON key at the end of line if its value, on the next line, is private. Otherwise it
@@ -157,19 +168,25 @@ func (r *Redactor) trailingSensitiveKey(line string) string {
 // looksLikePEMBody reports whether line is a base64 string of the length used in PEM blocks, with an optional log
 // prefix.
 func looksLikePEMBody(line string) bool {
-	if len(line) < 60 ||
-		!strings.ContainsRune("=+/ ", rune(line[len(line)-1])) &&
-			!isWordByte(line[len(line)-1]) { // most lines end in a brace
+	const minWidth, maxWidth = 60, 76
+	if len(line) < minWidth {
 		return false
 	}
-	word := line[strings.LastIndexByte(line, ' ')+1:]
-	if len(word) < 60 || len(word) > 76 ||
-		len(word) < len(line) && !strings.HasSuffix(strings.TrimRight(line[:len(line)-len(word)], " "), ":") {
+	if last := line[len(line)-1]; !isWordByte(last) && strings.IndexByte("=+/ ", last) < 0 {
+		return false // most lines end in a brace
+	}
+	start := strings.LastIndexByte(line, ' ') + 1
+	prefix, word := line[:start], line[start:]
+	if len(word) < minWidth || len(word) > maxWidth {
 		return false
 	}
-	return base64PrefixPattern.get().FindString(word) == word && strings.ContainsAny(word, "0123456789") &&
-		strings.ToLower(word) != word &&
-		strings.ToUpper(word) != word
+	if prefix != "" && !strings.HasSuffix(strings.TrimRight(prefix, " "), ":") {
+		return false // a log prefix ends in a colon, as in "ziti[711]: "
+	}
+	if base64PrefixPattern.get().FindString(word) != word || !strings.ContainsAny(word, "0123456789") {
+		return false
+	}
+	return strings.ToLower(word) != word && strings.ToUpper(word) != word // a hash has only one case
 }
 
 // partialRecord accumulates a log line that a container runtime split into fragments.
@@ -196,7 +213,9 @@ func (s *Stream) joinFragments(line string) (string, bool) {
 	}
 	p, inProgress := s.partials[c.stream]
 	switch {
-	case !c.partial && !inProgress || c.partial && s.hasIncompleteRecord(c.stream, s.lineNumber):
+	case !c.partial && !inProgress: // the line was not split
+		return line, true
+	case c.partial && s.hasIncompleteRecord(c.stream, s.lineNumber): // its last fragment never comes
 		return line, true
 	case !inProgress:
 		p.firstLine = s.lineNumber
@@ -241,16 +260,29 @@ func parseFragment(line string) fragment {
 	if strings.HasPrefix(line, `{"`) && strings.Contains(line, "MESSAGE") && strings.Contains(line, journalMessageKey) {
 		return parseJournaldFragment(line)
 	}
-	at := strings.IndexByte(line, ' ')
-	if at < 20 || at > 36 || !isDigit(line[0]) || len(line) < at+10 {
+	return parseCRIFragment(line)
+}
+
+// parseCRIFragment parses a line in the CRI format, or returns the zero fragment.
+//
+//	2026-11-22T19:32:09.475123456Z stdout P {"level":"info","msg":"token eyJhb
+func parseCRIFragment(line string) fragment {
+	timeEnd := strings.IndexByte(line, ' ')
+	if timeEnd < 20 || timeEnd > 36 || !isDigit(line[0]) {
 		return fragment{}
 	}
-	to := line[at+1 : at+7]
-	if to != "stdout" && to != "stderr" || line[at+7] != ' ' || line[at+8] != 'P' && line[at+8] != 'F' ||
-		line[at+9] != ' ' {
+	headEnd := timeEnd + len(" stdout P ")
+	if len(line) < headEnd {
 		return fragment{}
 	}
-	return fragment{head: line[:at+10], text: line[at+10:], stream: to, partial: line[at+8] == 'P'}
+	stream, tag, _ := strings.Cut(line[timeEnd+1:headEnd], " ")
+	if stream != "stdout" && stream != "stderr" {
+		return fragment{}
+	}
+	if tag != "P " && tag != "F " {
+		return fragment{}
+	}
+	return fragment{head: line[:headEnd], text: line[headEnd:], stream: stream, partial: tag == "P "}
 }
 
 const (

@@ -26,7 +26,8 @@ func (r *Redactor) redactOnce(s string, depth int) string {
 // redactUncached makes one redaction pass over the free text s without using the cache.
 func (r *Redactor) redactUncached(s string, depth int) string {
 	s = r.redactOneTimeCodes(s) // before JSON is split into members, because the context is in another member
-	if len(s) > 1 && (s[0] == '{' || s[0] == '[') || strings.Contains(s, `{"`) {
+	startsLikeJSON := len(s) > 1 && (s[0] == '{' || s[0] == '[')
+	if startsLikeJSON || strings.Contains(s, `{"`) {
 		if out, ok := r.redactEmbeddedJSON(s, depth); ok {
 			return out
 		}
@@ -75,8 +76,10 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 		if s[i] != '{' && s[i] != '[' {
 			continue
 		}
-		if j := skipSpace(s, i+1); j >= len(s) || s[j] != '"' && (s[i] != '[' || s[j] != '{') {
-			continue
+		first := byteAt(s, skipSpace(s, i+1))
+		isListOfObjects := s[i] == '[' && first == '{'
+		if first != '"' && !isListOfObjects {
+			continue // brackets in a message, as in ch{ctrl} or service[wiki]
 		}
 		end := jsonEnd(s, i, 0)
 		if end < 0 {
@@ -92,7 +95,7 @@ func (r *Redactor) redactEmbeddedJSON(s string, depth int) (string, bool) {
 			out = append(out, r.redactOnce(s[last:i], depth+1)...)
 		}
 		key, class := "", Class("")
-		if i > 0 && (s[i-1] == ':' || s[i-1] == '=' || s[i-1] == ' ') {
+		if previous := byteAt(s, i-1); previous == ':' || previous == '=' || previous == ' ' {
 			if key = keyForValueAt(s, i); key != "" { // a key in truncated JSON or in free text
 				class = r.classOf(key)
 			}

@@ -80,16 +80,20 @@ func (r *Redactor) appendRecord(dst []byte, s string, at int) ([]byte, bool) {
 //	ziti/controller/raft.(*BoltDbFsm).Apply: …    ziti-sdk:utils.c:170 ziti_log_init() …    raft: …
 func sourceLocationEnd(s string) int {
 	end := strings.IndexByte(s, ' ')
-	switch {
-	case end < 1:
+	if end < 1 {
 		return 0
-	case strings.HasPrefix(s[end:], " |"): // func |link, linkListener|: …
+	}
+	word, rest := s[:end], s[end+1:]
+	switch {
+	case strings.HasPrefix(rest, "|"): // func |link, linkListener|: …
 		if bar := strings.Index(s, "|: "); bar > 0 && bar < end+80 {
 			return bar + 3
 		}
-	case s[end-1] == ':' || s[end+1:] != "" && s[end+1] == '[' && strings.ContainsAny(s[:end], "/."):
+	case strings.HasSuffix(word, ":"):
 		return end + 1
-	case strings.Contains(s[:end], ".c:") || strings.Contains(s[:end], ".swift:") || strings.Contains(s[:end], ".h:"):
+	case strings.HasPrefix(rest, "[") && strings.ContainsAny(word, "/."): // func [context]: …
+		return end + 1
+	case strings.Contains(word, ".c:") || strings.Contains(word, ".swift:") || strings.Contains(word, ".h:"):
 		if call := strings.Index(s, "() "); call > end && !strings.Contains(s[end+1:call], " ") {
 			return call + 3
 		}
@@ -132,16 +136,20 @@ func (r *Redactor) appendPfxlogFields(dst []byte, s string) ([]byte, string) {
 
 // endsPfxlogValue reports whether s[i] is a ] that is followed by another pfxlog field or by the closing brace.
 func endsPfxlogValue(s string, i int) bool {
-	if s[i] != ']' || i+1 == len(s) {
+	if s[i] != ']' {
 		return false
 	}
-	return s[i+1] == '}' && (i+2 == len(s) || s[i+2] == ' ') || s[i+1] == ' ' && hasKeyAt(s, i+2, "=[")
+	rest := s[i+1:]
+	if strings.HasPrefix(rest, " ") {
+		return hasKeyAt(rest, 1, "=[")
+	}
+	return rest == "}" || strings.HasPrefix(rest, "} ")
 }
 
 // hasKeyAt reports whether s[i:] starts with a field name followed by separator.
 func hasKeyAt(s string, i int, separator string) bool {
 	end := i
-	for end < len(s) && (isWordByte(s[end]) || s[end] == '-' || s[end] == '.' || s[end] == '_') {
+	for end < len(s) && isHostByte(s[end]) {
 		end++
 	}
 	return end > i && strings.HasPrefix(s[end:], separator)

@@ -17,18 +17,34 @@ var dictionary string
 func (r *Redactor) redactUnknownWords(s string, all bool) string {
 	sp := splicer{src: s}
 	for from, to := range r.unknownWords(s) {
-		if all && r.mode < Strict && isGeneratedID(s[from:to]) &&
-			(hasHashLength(s[from:to]) || classFromPrecedingWords(s[:from], holdsPrivate) == ID) {
-			continue // circuit=1gW.Bb0aI, or a commit hash
-		}
-		v := r.aliases.find(s[from:to])
-		if !all && (v == nil || v.alias == "") && !r.looksLikeName(s[from:to]) && !r.hasNameWord(s[from:to]) {
-			r.noteUnknownWord(s[from:to])
+		word := s[from:to]
+		if all && r.isKeptID(s[:from], word) {
 			continue
 		}
-		sp.replace(from, to, r.replaceValue(wordClass(s[from:to]), s[from:to]))
+		if !all && !r.isLikelyPrivate(word) {
+			r.noteUnknownWord(word)
+			continue
+		}
+		sp.replace(from, to, r.replaceValue(wordClass(word), word))
 	}
 	return sp.finish()
+}
+
+// isKeptID reports whether word, which follows before, is a commit hash or a labeled ID, as in circuit=1gW.Bb0aI, and
+// the mode keeps generated IDs.
+func (r *Redactor) isKeptID(before, word string) bool {
+	if r.mode >= Strict || !isGeneratedID(word) {
+		return false
+	}
+	return hasHashLength(word) || classFromPrecedingWords(before, holdsPrivate) == ID
+}
+
+// isLikelyPrivate reports whether an unknown word has an alias, looks like a name or is part of one.
+func (r *Redactor) isLikelyPrivate(word string) bool {
+	if v := r.aliases.find(word); v != nil && v.alias != "" {
+		return true
+	}
+	return r.looksLikeName(word) || r.hasNameWord(word)
 }
 
 // wordClass returns the class of an unknown word. A customer's subdomain of an allowed domain is such a word.
@@ -42,16 +58,24 @@ func wordClass(word string) Class {
 // looksLikeName reports whether word is written like a name: Lucia, hera-2, kappa_crm, Zürich. Generated IDs, versions,
 // flags and constants such as SYSLOG_IDENTIFIER do not count.
 func (r *Redactor) looksLikeName(word string) bool {
-	if first := strings.TrimPrefix(word, "v")[:1]; first >= "0" && first <= "9" || strings.ToUpper(word) == word ||
-		isGeneratedID(word) || flagPattern.get().MatchString(word) {
+	isVersion := isDigit(strings.TrimPrefix(word, "v")[0])
+	if isVersion || strings.ToUpper(word) == word {
 		return false
 	}
-	isName := word[0] >= 'A' && word[0] <= 'Z'
+	if isGeneratedID(word) || flagPattern.get().MatchString(word) {
+		return false
+	}
+	isName := isUpper(word[0])
 	for i := range len(word) {
-		if word[i] == '-' && r.isAlias(word[i+1:]) { // cust-customer-1
+		c := word[i]
+		if c == '-' && r.isAlias(word[i+1:]) { // cust-customer-1
 			return false
 		}
-		isName = isName || word[i] >= 0x80 || i > 0 && i < len(word)-1 && (word[i] == '-' || word[i] == '_')
+		isInner := i > 0 && i < len(word)-1
+		joinsWords := isInner && (c == '-' || c == '_')
+		if joinsWords || c >= 0x80 {
+			isName = true
+		}
 	}
 	return isName
 }
@@ -83,11 +107,7 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 			if hasFileExtension(word) && !programExtensions[word[strings.LastIndexByte(word, '.')+1:]] { // petra.yml
 				word = word[:strings.LastIndexByte(word, '.')]
 			}
-			if len(word) < 2 || strings.IndexFunc(word, isLetterOrDigit) < 0 || isScalar(word) ||
-				r.isCommonCompound(word) ||
-				r.isAlias(word) ||
-				r.isAllowed(word) ||
-				hasFileExtension(word) {
+			if r.isHarmlessWord(word) {
 				continue
 			}
 			if !yield(from, from+len(word)) {
@@ -95,6 +115,14 @@ func (r *Redactor) unknownWords(s string) iter.Seq2[int, int] {
 			}
 		}
 	}
+}
+
+// isHarmlessWord reports whether word needs neither an alias nor a review.
+func (r *Redactor) isHarmlessWord(word string) bool {
+	if len(word) < 2 || !strings.ContainsFunc(word, isLetterOrDigit) || isScalar(word) {
+		return true // punctuation, a single letter or a number
+	}
+	return r.isCommonCompound(word) || r.isAlias(word) || r.isAllowed(word) || hasFileExtension(word)
 }
 
 // programExtensions holds the extensions of files that are named by programmers rather than by users.
@@ -111,8 +139,10 @@ func isLetterOrDigit(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigi
 //	/src/controller/raft/fsm.go:201
 //	main.main()
 func isSourceLocation(s string) bool {
-	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") ||
-		strings.HasPrefix(s, "*") && strings.Contains(s, ".") {
+	if strings.Contains(s, ".go:") || strings.Contains(s, "(*") { // a position or a method
+		return true
+	}
+	if strings.HasPrefix(s, "*") && strings.Contains(s, ".") { // a type, such as *net.OpError
 		return true
 	}
 	call := strings.IndexByte(s, '(')

@@ -43,19 +43,22 @@ func (r *Redactor) isWindowsAccount(before, domainName, user string) bool {
 	if r.isAlias(user) || wellKnownDomains[lowArea] || hasFileExtension(user) {
 		return false
 	}
-	commonDomain := r.commonWords[lowArea] || proseWords[lowArea]
+	commonDomain := r.isProseWord(lowArea)
 	words := strings.Fields(strings.ToLower(before[max(0, len(before)-64):])) // only the last word matters
 	hasKeyword := len(words) > 0 && accountKeywords[strings.Trim(words[len(words)-1], `"'=([,:;{`)]
 	if strings.IndexByte("abfnrtuvx", user[0]) >= 0 { // \n, \t, \u003e, \x16
 		rest := low[1:]
-		if rest == "" || r.commonWords[rest] || proseWords[rest] || isDigit(rest[0]) || commonDomain && !hasKeyword {
+		if rest == "" || r.isProseWord(rest) || isDigit(rest[0]) {
+			return false // the text after the escape makes sense alone
+		}
+		if commonDomain && !hasKeyword {
 			return false
 		}
 	}
 	if hasKeyword {
 		return true
 	}
-	if commonDomain && (r.commonWords[low] || proseWords[low]) {
+	if commonDomain && r.isProseWord(low) {
 		return false
 	}
 	return r.isAlias(domainName) || isDomain(domainName) || isNetBIOSName(domainName)

@@ -75,7 +75,11 @@ func (r *Redactor) findContinuation(w *wrapState, text string) *wrappedSecret {
 	case encoded && piece == text && len(piece) >= minWrapWidth:
 		found := cmp.Or(r.findSecretAcross(borrowString(w.previous), piece), &wrappedSecret{})
 		return &wrappedSecret{to: len(piece), head: found.head}
-	case len(w.previous) == 0 || !encoded && (!wasFull || startsRecord(text)) || r.isAlias(piece):
+	case len(w.previous) == 0:
+		return nil
+	case !encoded && (!wasFull || startsRecord(text)): // the previous line ended by itself
+		return nil
+	case r.isAlias(piece):
 		return nil
 	case w.inSecret && r.mayBePiece(piece):
 		return &wrappedSecret{to: len(piece)}
@@ -87,13 +91,11 @@ func (r *Redactor) findContinuation(w *wrapState, text string) *wrappedSecret {
 func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
 	const maxKeyBytes = 64
 	lastField := strings.LastIndexByte(first, ' ') + 1
-	lastWord := first[strings.LastIndexFunc(first, isNotLetter)+1:]
-	firstWord := second[:lettersEnd(second, 0)]
-	isWholeKey := secretClass(lowerASCII(firstWord)) == Secret && r.isCommonWord(firstWord)
-	inKey := lastWord != "" && firstWord != "" && !isWholeKey && (r.isCommonWord(lastWord+firstWord) ||
-		len(lastWord) < len("token") && secretClass(lowerASCII(lastWord+firstWord)) == Secret)
-	if piece := second[:tokenEnd(second)]; piece != "" && !inKey && !r.mayBePiece(piece) ||
-		r.isAlias(first[tokenStart(first):]) {
+	inKey := r.mayBreakInsideKey(first, second)
+	if piece := second[:tokenEnd(second)]; piece != "" && !inKey && !r.mayBePiece(piece) {
+		return nil
+	}
+	if r.isAlias(first[tokenStart(first):]) { // already redacted
 		return nil
 	}
 	joined := first[max(0, lastField-maxKeyBytes):]
@@ -117,6 +119,23 @@ func (r *Redactor) findSecretAcross(first, second string) *wrappedSecret {
 		}
 	}
 	return found
+}
+
+// mayBreakInsideKey reports whether the break between two lines splits a common word or the key of a secret, as
+// between "pass" and "word=".
+func (r *Redactor) mayBreakInsideKey(first, second string) bool {
+	head := first[strings.LastIndexFunc(first, isNotLetter)+1:]
+	tail := second[:lettersEnd(second, 0)]
+	if head == "" || tail == "" {
+		return false
+	}
+	if secretClass(lowerASCII(tail)) == Secret && r.isCommonWord(tail) {
+		return false // the second line starts with a whole key
+	}
+	if r.isCommonWord(head + tail) {
+		return true
+	}
+	return len(head) < len("token") && secretClass(lowerASCII(head+tail)) == Secret
 }
 
 // listSecrets returns the secrets in s, without learning them.
@@ -155,12 +174,18 @@ func (r *Redactor) mayBePiece(word string) bool {
 
 // startsRecord reports whether a line starts with a date or a collector's prefix, or has an OpenZiti record.
 func startsRecord(s string) bool {
-	if len(s) > 10 && isDigits(s[:4]) && (s[4] == '-' || s[4] == '/') && isDigits(s[5:7]) && s[7] == s[4] ||
-		len(s) > 12 && s[3] == ' ' && isDigit(s[5]) && s[6] == ' ' && s[9] == ':' { // Nov 22 19:32:09
+	if startsWithDate(s) {
 		return true
 	}
 	at, _ := findRecord(s)
-	return at == 0 || at > 0 && s[at-1] == ' ' || payloadStart(s) > 0
+	followsPrefix := at > 0 && s[at-1] == ' '
+	return at == 0 || followsPrefix || payloadStart(s) > 0
+}
+
+func startsWithDate(s string) bool {
+	return startsWithShape(s, "0000-00-???") || // 2026-11-22T
+		startsWithShape(s, "0000/00/???") || // 2026/11/22 and a space
+		startsWithShape(s, "??? ?0 ??:???") // Nov 22 19:32:
 }
 
 // isTokenByte reports whether c can be part of a JWT, a UUID or base64, not counting padding.
