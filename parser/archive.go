@@ -150,11 +150,15 @@ func newDecompressor(r io.Reader, kind containerKind) (io.ReadCloser, error) {
 // readDecompressed reads the output of a decompressor. A tar directly inside does not count as another layer.
 func (sr *sourceReader) readDecompressed(name string, r io.Reader, depth int) {
 	br := bufio.NewReaderSize(r, headBytes)
-	switch head, err := br.Peek(headBytes); {
-	case isTar(head):
+	head, err := br.Peek(headBytes)
+	if isTar(head) {
 		sr.readTar(name, br, depth+1)
-	case (sr.inDirectory || name != sr.root) && (err == nil || err == io.EOF) && isOtherData(name, head):
-	default:
+		return
+	}
+	// A file that the user named is always read, and so is a damaged one, whose error must be reported.
+	namedByUser := !sr.inDirectory && name == sr.root
+	damaged := err != nil && err != io.EOF
+	if namedByUser || damaged || !isOtherData(name, head) {
 		sr.detectAndRead(name, br, depth+1)
 	}
 }

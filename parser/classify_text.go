@@ -93,14 +93,14 @@ func parseMonthDayTime(p []byte) (timestamp, int) {
 	if len(p) < len("11-22 19:32:09.476") || p[2] != '-' || p[5] != ' ' {
 		return timestamp{}, 0
 	}
-	m, ok1 := parseTwoDigits(p, 0)
-	d, ok2 := parseTwoDigits(p, 3)
-	sec, ok3 := parseTimeOfDay(p[6:])
-	if !ok1 || !ok2 || !ok3 || m < 1 || m > 12 || d < 1 || d > 31 {
+	month, hasMonth := parseTwoDigitsBetween(p, 0, 1, 12)
+	day, hasDay := parseTwoDigitsBetween(p, 3, 1, 31)
+	sec, hasTime := parseTimeOfDay(p[6:])
+	if !hasMonth || !hasDay || !hasTime {
 		return timestamp{}, 0
 	}
 	nsec, n, _ := parseFraction(p, len("11-22 19:32:09"))
-	return timestamp{sec: daysSinceEpoch(1970, m, d)*86400 + sec, nsec: nsec, clock: event.ClockDay}, n
+	return timestamp{sec: daysSinceEpoch(1970, month, day)*86400 + sec, nsec: nsec, clock: event.ClockDay}, n
 }
 
 // parseStartingAtTime parses the time at the end of a line like "… starting at (2026-11-22T19:32:09.476)", which

@@ -29,8 +29,12 @@ func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
 		return false
 	}
 	details, ok := bytes.CutPrefix(line[n:], []byte(" container "))
+	if !ok || !bytes.HasSuffix(details, []byte(")")) {
+		return false
+	}
 	i := bytes.LastIndex(details, []byte("name="))
-	if !ok || i < 0 || !bytes.HasSuffix(details, []byte(")")) || details[i-1] != ' ' && details[i-1] != '(' {
+	isWholeKey := i >= 0 && (details[i-1] == ' ' || details[i-1] == '(') // not hostname=
+	if !isWholeKey {
 		return false
 	}
 	name := details[i+len("name=") : len(details)-1]
@@ -84,7 +88,7 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 		w.stream, w.payload = []byte(u.described.name), bytes.TrimSpace(line)
 		return true
 	}
-	described := u.described.name != "" && len(line) > 0 && (line[0] == ' ' || describedField().Match(line))
+	described := u.continuesPodDescription(line)
 	if described {
 		w.stream, w.payload, w.pod = []byte(u.described.name), bytes.TrimSpace(line), u.described
 	}
@@ -92,6 +96,14 @@ func (u *unwrapper) unwrapKubernetesEvent(line []byte, w *unwrappedLine) bool {
 		return described
 	}
 	return unwrapEventRow(columnGap().Split(string(bytes.TrimSpace(line)), -1), w)
+}
+
+// continuesPodDescription reports whether line is a field, or an indented detail, of the pod that is being described.
+func (u *unwrapper) continuesPodDescription(line []byte) bool {
+	if u.described.name == "" || len(line) == 0 {
+		return false
+	}
+	return line[0] == ' ' || describedField().Match(line)
 }
 
 // unwrapEventRow reports whether the columns of a line are those of an event, and stores its message and object in w.
@@ -115,8 +127,11 @@ func unwrapEventRow(columns []string, w *unwrappedLine) bool {
 	if hasObject && typeColumn == 2 { // with --all-namespaces: NAMESPACE, LAST SEEN, TYPE
 		w.pod.namespace = columns[0]
 	}
-	// users often copy only the events
-	return len(columns) > 3 && (hasObject || len(w.stream) > 0 || typeColumn == 0)
+	if len(columns) <= 3 {
+		return false
+	}
+	// Users often copy only the events of a description, which name no object and start with their type.
+	return hasObject || len(w.stream) > 0 || typeColumn == 0
 }
 
 // isEventTableHeading reports whether a line is one of those above kubectl's table of events.

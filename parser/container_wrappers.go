@@ -15,14 +15,18 @@ func (u *unwrapper) unwrapCRI(line []byte, w *unwrappedLine) bool {
 		return false
 	}
 	out, rest, ok := cutWord(line[n+1:])
-	if !ok || string(out) != "stdout" && string(out) != "stderr" || len(rest) < 1 {
+	isOutputName := string(out) == "stdout" || string(out) == "stderr"
+	if !ok || !isOutputName || len(rest) == 0 {
 		return false
 	}
 	tag, payload := rest[:1], rest[1:]
 	if i := bytes.IndexByte(rest, ' '); i > 0 {
 		tag, payload = rest[:i], rest[i+1:]
 	}
-	if tag[0] != 'P' && tag[0] != 'F' || len(tag) > 1 && tag[1] != ':' {
+	if tag[0] != 'P' && tag[0] != 'F' {
+		return false
+	}
+	if len(tag) > 1 && tag[1] != ':' { // a colon separates further tags
 		return false
 	}
 	w.at, w.ident, w.payload, w.partial = at, out, payload, tag[0] == 'P'

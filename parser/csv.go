@@ -37,7 +37,9 @@ func isCSV(head []byte) bool {
 func rowHasRecord(c *classifier, row []string) bool {
 	for _, field := range row {
 		s := c.classify([]byte(field))
-		if s.kind > kindBlank && s.kind != kindDump || len(field) > 2 && field[0] == '{' && field[1] == '"' {
+		isWholeRecord := s.kind == kindJSON || s.kind == kindText
+		startsObject := len(field) > 2 && field[:2] == `{"`
+		if isWholeRecord || startsObject {
 			return true
 		}
 	}

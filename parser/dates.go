@@ -138,8 +138,12 @@ func (a *recordAssembler) applyZone(st *stream, s timestamp) timestamp {
 	const day = 86400
 	first, second := s.addSeconds(-offsetAt(s.sec-day)), s.addSeconds(-offsetAt(s.sec+day))
 	fits := func(t timestamp) bool { return t.sec+offsetAt(t.sec) == s.sec }
-	if first == second || !fits(second) || fits(first) && st.clock.zoned.since(first) < minStepBack {
+	if first == second || !fits(second) {
 		return first
 	}
-	return second
+	firstStepsBack := st.clock.zoned.since(first) >= minStepBack
+	if firstStepsBack || !fits(first) {
+		return second
+	}
+	return first
 }

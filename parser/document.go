@@ -55,9 +55,7 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	if !ok {
 		return false
 	}
-	if u.sawRecord = slices.ContainsFunc(keys, func(k jsonField) bool {
-		return k.raw == "" && (k.key == "msg" || k.key == "@message" && hasKey(keys, "@level"))
-	}); u.sawRecord {
+	if u.sawRecord = hasOwnMessage(keys); u.sawRecord {
 		return false
 	}
 	d := shipperDocument{u: u, textRank: len(event.ShipperLineFields), nameRank: len(event.ShipperNodeFields)}
@@ -96,6 +94,19 @@ func (u *unwrapper) unwrapDocument(line []byte, w *unwrappedLine) bool {
 	// The document's own level hides the record's from the filter, and some encoders escape ordinary letters.
 	w.bypassFilter, w.decoded = mayBeWarning(u.scratch) || bytes.Contains(line, []byte(`\u00`)), true
 	return true
+}
+
+// hasOwnMessage reports whether an object with these fields is itself a record of logrus, slog or hclog.
+func hasOwnMessage(fields []jsonField) bool {
+	return slices.ContainsFunc(fields, func(f jsonField) bool {
+		if f.raw != "" {
+			return false // not a string
+		}
+		if f.key == "@message" { // shippers use this key too
+			return hasKey(fields, "@level")
+		}
+		return f.key == "msg"
+	})
 }
 
 // rebuildSplitRecord returns the record that a pipeline split into a message, a level and attributes.
@@ -220,8 +231,16 @@ func (c *classifier) parseTimeField(p []byte) timestamp {
 	if at := c.parseLocalizedDate(string(p)); at.clock != event.ClockNone {
 		return at
 	}
-	whole, fraction, _ := strings.Cut(string(p), ".")
-	if len(whole) < 10 || len(whole) > 19 || !isDigits([]byte(whole)) || fraction != "" && !isDigits([]byte(fraction)) {
+	return parseUnixTime(string(p))
+}
+
+// parseUnixTime parses a Unix time in any unit from seconds (10 digits) to nanoseconds (19), with an optional fraction.
+func parseUnixTime(text string) timestamp {
+	whole, fraction, _ := strings.Cut(text, ".")
+	if len(whole) < 10 || len(whole) > 19 || !isDigits([]byte(whole)) {
+		return timestamp{}
+	}
+	if fraction != "" && !isDigits([]byte(fraction)) {
 		return timestamp{}
 	}
 	digits := whole[10:] + fraction
@@ -288,14 +307,16 @@ func (u *unwrapper) roleOf(key string) fieldRole {
 // fieldNameRank returns the index of the first of names that the dotted path key ends in, or len(names) if there is
 // none. Lower is better.
 func fieldNameRank(names []string, key string) int {
-	i := slices.IndexFunc(names, func(n string) bool {
-		return len(key) >= len(n) && strings.EqualFold(key[len(key)-len(n):], n) &&
-			(len(key) == len(n) || key[len(key)-len(n)-1] == '.')
-	})
-	if i < 0 {
-		return len(names)
+	for rank, name := range names {
+		start := len(key) - len(name)
+		if start < 0 || !strings.EqualFold(key[start:], name) {
+			continue
+		}
+		if start == 0 || key[start-1] == '.' { // "log" matches kubernetes.log, but not syslog
+			return rank
+		}
 	}
-	return i
+	return len(names)
 }
 
 // isRecord reports whether an object's keys identify it as a log record. Of duplicate keys, the first counts.
@@ -355,9 +376,13 @@ func recordKeyBit(key string) uint {
 // document. The check costs as much as parsing, so it is limited to lines without a message and those chosen by
 // shouldCheckForEnvelope.
 func (a *recordAssembler) mayBeShipperDocument(p []byte, s *lineShape, line int) bool {
-	return s.kind == kindText && p[0] == '{' ||
-		s.kind == kindJSON && s.format == formatPfxlogJSON &&
-			(a.shouldCheckForEnvelope(line) || !bytes.Contains(p, []byte(`"msg":`)))
+	if s.kind == kindText {
+		return p[0] == '{' // some text formats, such as winston's, are JSON
+	}
+	if s.kind != kindJSON || s.format != formatPfxlogJSON {
+		return false
+	}
+	return a.shouldCheckForEnvelope(line) || !bytes.Contains(p, []byte(`"msg":`))
 }
 
 // shouldCheckForEnvelope reports whether the line with the given number is checked in full for being a shipper's

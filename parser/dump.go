@@ -75,7 +75,11 @@ func isCFrame(p []byte) bool {
 func cStackFunctions(text string) string {
 	var names []string
 	for line := range strings.Lines(text) {
-		if line[0] != '#' || strings.HasPrefix(line, "#0 ") && len(names) > 0 || len(names) == maxStackFrames {
+		if len(names) == maxStackFrames {
+			break
+		}
+		repeatsTopFrame := len(names) > 0 && strings.HasPrefix(line, "#0 ")
+		if line[0] != '#' || repeatsTopFrame {
 			continue
 		}
 		before, _, _ := strings.Cut(line, " (")
@@ -93,11 +97,8 @@ func cStackFunctions(text string) string {
 //	created by main.start in goroutine 1
 //	rax    0x0
 func isDumpStackLine(p []byte) bool {
-	call := p[:max(0, bytes.IndexByte(p, '('))]
-	if p[0] == '\t' || p[0] == ' ' || p[len(p)-1] == ')' && len(call) > 0 && bytes.IndexByte(call, ' ') < 0 {
-		return true
-	}
-	if isFramePosition(p) {
+	isIndented := isSpaceOrTab(p[0])
+	if isIndented || isFunctionCall(p) || isFramePosition(p) {
 		return true
 	}
 	for _, head := range stackLinePrefixes {
@@ -107,6 +108,12 @@ func isDumpStackLine(p []byte) bool {
 	}
 	register, value, _ := bytes.Cut(p, []byte(" "))
 	return len(register) < 8 && bytes.HasPrefix(bytes.TrimLeft(value, " "), []byte("0x"))
+}
+
+// isFunctionCall reports whether p is a name without spaces followed by arguments in parentheses.
+func isFunctionCall(p []byte) bool {
+	open := bytes.IndexByte(p, '(')
+	return open > 0 && p[len(p)-1] == ')' && bytes.IndexByte(p[:open], ' ') < 0
 }
 
 // isFramePosition reports whether p is the file and line of a frame without its tab, which web pages remove.

@@ -85,8 +85,11 @@ func (u *unwrapper) findPayloadField(line []byte) int {
 		}
 		e.text = f.unquote(e.text[:0])
 		kind := u.innermostKind(e.text)
-		if kind == kindUnknown || kind == kindDump && (isRecord || hasMessage && e.level() >= event.LevelWarning) {
+		if kind == kindUnknown {
 			continue
+		}
+		if kind == kindDump && (isRecord || e.isWarningMessage()) {
+			continue // the program reports a panic in its own record, rather than relaying a crash
 		}
 		if hasMessage && e.index("level") >= 0 && u.isRecordAfterFreeText(e.text) {
 			continue // a message may repeat what a remote client sent, which must not pass for a record
@@ -102,13 +105,23 @@ func (u *unwrapper) findPayloadField(line []byte) int {
 		e.caller = append(e.caller[:0], caller...)
 		return i
 	}
-	if !e.learned || isRecord && !bytes.Equal(caller, e.caller) ||
-		(hasMessage || e.key == "") && len(e.fields) != e.width {
+	// No field holds a record, but the line may have the form of the envelopes before it.
+	hasOtherCaller := isRecord && !bytes.Equal(caller, e.caller)
+	if !e.learned || hasOtherCaller {
+		return -1
+	}
+	keyIsAmbiguous := hasMessage || e.key == ""
+	if keyIsAmbiguous && len(e.fields) != e.width {
 		return -1
 	}
 	return slices.IndexFunc(e.fields, func(f envelopeField) bool {
 		return string(f.key) == e.key && (f.quote != 0 || e.key != "")
 	})
+}
+
+// isWarningMessage reports whether the line has a message, and a level of warning or above.
+func (e *envelope) isWarningMessage() bool {
+	return e.index("msg") >= 0 && e.level() >= event.LevelWarning
 }
 
 // isRecordAfterFreeText reports whether the record in text is embedded in free text, as when a message quotes it,
@@ -218,8 +231,8 @@ func (e *envelope) split(line []byte, stamps *classifier) {
 // An unterminated string extends to the end of the line and counts as a bare word.
 func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 	end := i
-	if quote := line[i]; quote == '"' ||
-		quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || endsWithPythonBytesPrefix(line[:i])) {
+	if opensString(line, i) {
+		quote := line[i]
 		for end++; end < len(line); end++ {
 			switch line[end] {
 			case '\\':
@@ -237,6 +250,18 @@ func nextToken(line []byte, i int, stamps *classifier) (envelopeField, int) {
 		end++
 	}
 	return envelopeField{value: line[i:end], start: i}, end
+}
+
+// opensString reports whether line[i] is an opening quote. The apostrophe in a word such as "can't" is not.
+func opensString(line []byte, i int) bool {
+	switch line[i] {
+	case '"':
+		return true
+	case '\'':
+		inWord := i > 0 && isNameByte(line[i-1])
+		return !inWord || endsWithPythonBytesPrefix(line[:i])
+	}
+	return false
 }
 
 // endsWithPythonBytesPrefix reports whether text ends with the b of a Python bytes literal.
@@ -290,13 +315,18 @@ func followsQuote(p []byte, rest string) bool {
 func mayBeEnvelope(p []byte, s *lineShape, thorough bool) bool {
 	switch {
 	case s.kind == kindJSON:
-		return s.format != FormatEvents &&
-			(thorough || !followsQuote(p, `func":`) && !followsQuote(p, `function":`))
+		if s.format == FormatEvents {
+			return false
+		}
+		return thorough || !hasCallerKey(p)
 	case s.textFormat == &format.Logrus || s.textFormat == &format.SlogText:
 		return thorough || !bytes.Contains(p, []byte(" func="))
 	}
 	return false
 }
+
+// hasCallerKey reports whether the JSON line p names a calling function, as logrus and slog do.
+func hasCallerKey(p []byte) bool { return followsQuote(p, `func":`) || followsQuote(p, `function":`) }
 
 // unwrapSupervisorRecord unwraps a line that a supervisor logged as the message of a record of its own:
 //

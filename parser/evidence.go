@@ -45,8 +45,12 @@ func inspectEvidence(name string, head []byte) (kind evidence.Kind, isLog bool) 
 	if kind == evidence.KindAdvice && isCut { // half a row reads as an error, so the whole file decides
 		return kind, hasTimedRecord(other)
 	}
-	return kind, hasRecordWithin(other, len(other)) || errorWords().Match(other) ||
-		kind == evidence.KindConfig && head[0] != '{' && hasRecord(head)
+	if hasRecordWithin(other, len(other)) || errorWords().Match(other) {
+		return kind, true
+	}
+	// Log lines can pass for part of a YAML file, and are then missing from other.
+	isYAMLConfig := kind == evidence.KindConfig && head[0] != '{'
+	return kind, isYAMLConfig && hasRecord(head)
 }
 
 // supportKind returns the kind of a file from a support archive or a diagnostic command, or "".
@@ -100,8 +104,9 @@ func (sr *sourceReader) readLogOrEvidence(name string, r *bufio.Reader) {
 	head, _ := r.Peek(headBytes)
 	head, r = extendHead(name, head, r)
 	kind, isLog := inspectEvidence(name, head)
-	if byName := evidence.KindByName(name); (kind == "" || isLog) && byName != "" && !hasRecord(ToUTF8(head)) &&
-		(sr.tap == nil || isLog) {
+	isUnidentified := kind == "" && sr.tap == nil // ReadRaw passes such a file on as it is
+	nameDecides := isLog || isUnidentified
+	if byName := evidence.KindByName(name); nameDecides && byName != "" && !hasRecord(ToUTF8(head)) {
 		// Parsing it as evidence explains what is wrong with it.
 		kind, isLog = cmp.Or(kind, byName), false
 	}

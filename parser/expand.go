@@ -170,7 +170,7 @@ func (e *pathExpander) addDirectory(p string) error {
 		case err != nil:
 			e.errs = append(e.errs, err)
 			return nil
-		case name != p && (strings.HasPrefix(d.Name(), ".") || d.IsDir() && isJournalStore(name)):
+		case name != p && isHiddenOrJournalStore(name, d):
 			if d.IsDir() {
 				return fs.SkipDir
 			}
@@ -191,12 +191,16 @@ func (e *pathExpander) addDirectory(p string) error {
 			info, err = os.Stat(name) // follow symlinks to files, but not to directories
 			place = e.resolveSymlinks(place)
 		}
-		switch {
-		case err == nil && info.Mode().IsRegular() &&
-			(info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")):
+		if err != nil { // a dangling symlink, or a file that was just deleted
+			if named {
+				e.errs = append(e.errs, err)
+			}
+			return nil
+		}
+		// An empty file is worth reporting only if it should have been a log.
+		isOfInterest := info.Size() > 0 || strings.Contains(strings.ToLower(d.Name()), ".log")
+		if info.Mode().IsRegular() && isOfInterest {
 			files = append(files, candidateFile{name, place, info})
-		case err != nil && named: // a dangling symlink, or a file that was just deleted
-			e.errs = append(e.errs, err)
 		}
 		return nil
 	})
@@ -213,6 +217,13 @@ func (e *pathExpander) addDirectory(p string) error {
 		return fmt.Errorf("%s: no logs in this directory", p)
 	}
 	return nil
+}
+
+func isHiddenOrJournalStore(name string, d fs.DirEntry) bool {
+	if strings.HasPrefix(d.Name(), ".") {
+		return true
+	}
+	return d.IsDir() && isJournalStore(name)
 }
 
 // addCandidate adds a file found in a directory if it looks like a log, and reports whether it does.

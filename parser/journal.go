@@ -150,7 +150,7 @@ func (u *unwrapper) cutHostAndTag(p []byte, w *unwrappedLine) bool {
 		return false
 	}
 	colon := bytes.IndexByte(rest[:min(len(rest), 256)], ':')
-	if colon <= 0 || bytes.IndexByte(rest[:colon], ' ') >= 0 || colon+1 < len(rest) && rest[colon+1] != ' ' {
+	if colon <= 0 || bytes.IndexByte(rest[:colon], ' ') >= 0 || !isWordEnd(rest, colon+1) {
 		return false
 	}
 	w.stream, w.ident, w.payload = host, rest[:colon], rest[min(colon+2, len(rest)):]
@@ -172,7 +172,9 @@ func parseSyslogTime(p []byte) (at timestamp, rest []byte, ok bool) {
 	}
 	const months = "JanFebMarAprMayJunJulAugSepOctNovDec"
 	m := bytes.Index([]byte(months), p[:3])
-	if m < 0 || m%3 != 0 || !isDigit(p[5]) || p[4] != ' ' && !isDigit(p[4]) {
+	isMonth := m >= 0 && m%3 == 0
+	isDay := isDigitOrSpace(p[4]) && isDigit(p[5])
+	if !isMonth || !isDay {
 		return at, nil, false
 	}
 	d := int(p[5] - '0')

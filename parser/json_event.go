@@ -151,16 +151,20 @@ func (b *eventBuilder) setSlogSourceSlow(raw string) bool {
 
 // deriveMissingMessage derives a message for a record that has no msg key.
 func (b *eventBuilder) deriveMissingMessage() {
+	if b.hasMessage {
+		return
+	}
 	ev := b.ev
+	hasEventKeys := b.namespace != "" && (b.eventType != "" || b.timestampText != "")
 	switch {
-	case !b.hasMessage && !b.hasLevel && b.namespace != "" && (b.eventType != "" || b.timestampText != ""):
+	case !b.hasLevel && hasEventKeys: // from the controller's event stream
 		ev.Level, ev.Msg = event.LevelInfo, b.namespace
 		if b.eventType != "" {
 			ev.Msg += " " + b.eventType
 		}
-	case !b.hasMessage && !b.hasLevel && ev.Cut > 0:
+	case !b.hasLevel && ev.Cut > 0: // the message was cut off
 		ev.Msg = ev.Text
-	case !b.hasMessage && (ev.Func != "" || firstField(ev, renamedMessageKeys) != ""):
+	case ev.Func != "" || firstField(ev, renamedMessageKeys) != "": // a shipper renamed the keys
 		ev.Msg = firstField(ev, renamedMessageKeys)
 		if !b.hasLevel {
 			ev.Level = event.ParseLevel(firstField(ev, renamedLevelKeys))

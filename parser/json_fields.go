@@ -22,7 +22,13 @@ func (j *jsonScanner) scanCompactFields(s string) ([]jsonField, bool) {
 	if cap(j.text) > maxRetainedTextBytes {
 		j.text = nil
 	}
-	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' || len(s) > 2 && !j.indexQuotes(s[:len(s)-1]) {
+	if len(s) < 2 || s[0] != '{' || s[len(s)-1] != '}' {
+		return nil, false
+	}
+	if s == "{}" {
+		return j.fieldBuf, true
+	}
+	if !j.indexQuotes(s[:len(s)-1]) {
 		return nil, false
 	}
 	quotes := j.quotes

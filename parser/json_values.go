@@ -110,7 +110,9 @@ func (v *jsonValue) scanNonString(s string, i int, quotes []quotePos) (int, []qu
 		for end = i + 1; isDigit(s[end]); {
 			end++
 		}
-		if end-i > 15 || c == '0' && end-i > 1 || s[end] != ',' && s[end] != '}' {
+		hasLeadingZero := c == '0' && end-i > 1
+		isInteger := s[end] == ',' || s[end] == '}' // no fraction or exponent follows
+		if end-i > 15 || hasLeadingZero || !isInteger {
 			return -1, nil
 		}
 	case c == '{' || c == '[':

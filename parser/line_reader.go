@@ -319,9 +319,7 @@ func (l *lineReader) deliverBlock(b *block) {
 func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]event.Mark, int) {
 	for i := range b.lines {
 		x := &b.lines[i]
-		// A single line after a pause is never skipped, so its kind would be computed twice.
-		skippable := x.skippable && (x.extraLines > 0 || x.at.isSameOrNextSecondAfter(l.assembler.root.clock.last)) &&
-			!l.assembler.hasNovel(x.at, b.text[pos:x.end])
+		skippable := x.skippable && !l.isAloneAfterPause(x) && !l.assembler.hasNovel(x.at, b.text[pos:x.end])
 		if skippable && l.assembler.skipRecords(x.first, x.at, x.extraLines+1, b.text[pos:x.end]) {
 			pos = x.next
 			continue
@@ -346,6 +344,12 @@ func (l *lineReader) deliverSpans(b *block, marks []event.Mark, pos int) ([]even
 		pos = x.next
 	}
 	return marks, pos
+}
+
+// isAloneAfterPause reports whether x is a single line that follows a pause. Such a line is never skipped, so asking
+// whether it is novel would compute its kind twice.
+func (l *lineReader) isAloneAfterPause(x *lineSpan) bool {
+	return x.extraLines == 0 && !x.at.isSameOrNextSecondAfter(l.assembler.root.clock.last)
 }
 
 // deliverLine passes one line to the assembler and returns the marks that follow it.

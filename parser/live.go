@@ -151,7 +151,10 @@ func (l *LiveReader) processPartial(last bool) {
 // count as continuations.
 func (l *LiveReader) Flush(dumps bool) {
 	for _, st := range l.assembler.sortedStreams() {
-		if st.held && !st.emitted && (dumps || st.kind != kindDump) {
+		if st.kind == kindDump && !dumps {
+			continue
+		}
+		if st.held && !st.emitted {
 			st.emitted = true
 			l.assembler.emitHeld(st)
 		}

@@ -43,7 +43,10 @@ func looksLikeLog(name string, head []byte) bool {
 // zip files.
 func isHiddenPath(name string) bool {
 	for part := range strings.SplitSeq(name, "/") {
-		if part == "__MACOSX" || strings.HasPrefix(part, ".") && part != "." && part != ".." {
+		if part == "." || part == ".." {
+			continue
+		}
+		if part == "__MACOSX" || strings.HasPrefix(part, ".") {
 			return true
 		}
 	}

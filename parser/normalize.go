@@ -13,8 +13,8 @@ var nonBreakingSpace = []byte("\u00a0")
 // filter, so it runs the filter again. Once a line has needed this, the fast path is off for the rest of the source.
 func (a *recordAssembler) normalize(p []byte, m *lineInfo) []byte {
 	bare := bareColorCodeLen(p) > 0 // web pages drop the escape character but keep the rest of a color code
-	if !bare && bytes.IndexByte(p, 0x1b) < 0 &&
-		(bytes.IndexByte(p, nonBreakingSpace[0]) < 0 || !bytes.Contains(p, nonBreakingSpace)) {
+	hasColors := bare || bytes.IndexByte(p, 0x1b) >= 0
+	if !hasColors && !hasNonBreakingSpace(p) {
 		return p
 	}
 	a.needsNormalizing = true
@@ -38,6 +38,11 @@ func (a *recordAssembler) normalize(p []byte, m *lineInfo) []byte {
 		m.marksComplete = false
 	}
 	return a.normalized
+}
+
+// hasNonBreakingSpace reports whether p contains U+00A0. The search for one byte is faster, and nearly always fails.
+func hasNonBreakingSpace(p []byte) bool {
+	return bytes.IndexByte(p, nonBreakingSpace[0]) >= 0 && bytes.Contains(p, nonBreakingSpace)
 }
 
 // stripColors returns p without ANSI color codes.

@@ -97,8 +97,10 @@ func (l *prefixLearner) findRecord(c *classifier, line []byte) (int, []byte) {
 		if len(payload) == 0 {
 			continue
 		}
-		if bytes.Count(line[:i], []byte(`"`))%2 == 1 &&
-			(line[i-1] != '"' || line[i] != '{' || &payload[0] == &line[i]) {
+		inQuotes := bytes.Count(line[:i], []byte(`"`))%2 == 1
+		wasUnescaped := &payload[0] != &line[i]
+		isQuotedObject := line[i-1] == '"' && wasUnescaped // "{\"level\":…}"
+		if inQuotes && !isQuotedObject {
 			continue // inside another program's quoted message
 		}
 		tries++
@@ -182,8 +184,12 @@ func (l *prefixLearner) learn(prefix []byte) {
 			b = ' '
 		}
 		n := len(l.pattern)
-		if n > 0 && l.pattern[n-1] == b &&
-			(b == 'w' || b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0) {
+		repeats := n > 0 && l.pattern[n-1] == b
+		if repeats && b == 'w' {
+			continue
+		}
+		// Trailing spaces are counted exactly, so that the payload keeps its indentation.
+		if repeats && b == ' ' && len(bytes.TrimRight(prefix[i:], " \t")) > 0 {
 			continue
 		}
 		l.pattern = append(l.pattern, b)
@@ -228,10 +234,14 @@ func matchPrefix(line, pattern []byte) int {
 				i++
 			}
 		case b == ' ':
-			if line[i] != ' ' && line[i] != '\t' {
+			if !isSpaceOrTab(line[i]) {
 				return 0
 			}
-			for i++; !last && i < len(line) && (line[i] == ' ' || line[i] == '\t'); {
+			i++
+			if last {
+				continue // further spaces are the payload's indentation
+			}
+			for i < len(line) && isSpaceOrTab(line[i]) {
 				i++
 			}
 		case line[i] != b:
@@ -245,7 +255,7 @@ func matchPrefix(line, pattern []byte) int {
 
 // isNameByte reports whether b can be part of a name, number, date or path. All non-ASCII bytes can.
 func isNameByte(b byte) bool {
-	return isDigit(b) || b|0x20 >= 'a' && b|0x20 <= 'z' || b >= 0x80 ||
+	return isDigit(b) || isLetter(b) || b >= 0x80 ||
 		b == '-' || b == '_' || b == '.' || b == '/' || b == '@' || b == '+'
 }
 
@@ -285,11 +295,7 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 				continue
 			}
 		}
-		end := 0
-		for end < len(prefix) && (isNameByte(prefix[end]) ||
-			prefix[end] == ':' && isDigit(prefix[0]) && end+1 < len(prefix) && isDigit(prefix[end+1])) {
-			end++
-		}
+		end := wordOrTimeEnd(prefix)
 		if end == 0 {
 			prefix = prefix[1:]
 			continue
@@ -316,6 +322,20 @@ func (l *prefixLearner) parseTimeAndStream(u *unwrapper, line []byte, w *unwrapp
 		}
 	}
 	l.nameStream(line, labeled, w)
+}
+
+// wordOrTimeEnd returns the length of the word at the start of p. A time such as 19:32:09 is one word.
+func wordOrTimeEnd(p []byte) int {
+	for i, b := range p {
+		if isNameByte(b) {
+			continue
+		}
+		isColonOfTime := b == ':' && isDigit(p[0]) && i+1 < len(p) && isDigit(p[i+1])
+		if !isColonOfTime {
+			return i
+		}
+	}
+	return len(p)
 }
 
 // nameStream sets the stream and the process of w from the names in its prefix, or from the value of a label.

@@ -100,10 +100,11 @@ func (a *recordAssembler) setProgram(ev *event.Event, st *stream, learn bool) {
 	n := a.programNumber(ev)
 	if n > 0 && (learn || ev.Silence > 0) { // these records are parsed whatever the filter wants
 		a.noteProcess(ev, st, list[n-1].Process)
-	}
-	isFirst := st.program.number == 0 && (learn || ev.Silence > 0)
-	if n > 0 && (isFirst || learn && n < st.program.number) {
-		st.program.number = n
+		isFirst := st.program.number == 0
+		takesPrecedence := learn && n < st.program.number
+		if isFirst || takesPrecedence {
+			st.program.number = n
+		}
 	}
 	ev.ProgramTentative = false
 	if n == 0 {

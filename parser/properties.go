@@ -56,6 +56,8 @@ func (a *recordAssembler) claimPropertyLines(behindKey bool) []byte {
 // isSeparatorLine reports whether p is a marker such as journalctl's "-- Boot 8f5a… --" or logcat's "---------
 // beginning of main".
 func isSeparatorLine(p []byte) bool {
-	return bytes.HasPrefix(p, []byte("--------- ")) ||
-		len(p) > 6 && bytes.HasPrefix(p, []byte("-- ")) && bytes.HasSuffix(p, []byte(" --"))
+	if bytes.HasPrefix(p, []byte("--------- ")) {
+		return true
+	}
+	return len(p) > len("--  --") && bytes.HasPrefix(p, []byte("-- ")) && bytes.HasSuffix(p, []byte(" --"))
 }

@@ -17,7 +17,7 @@ import (
 func (u *unwrapper) unwrapTAI64N(line []byte, w *unwrappedLine) bool {
 	const length, leapSeconds = 25, 37 // TAI has been that far ahead of UTC since 2017
 	var label [12]byte
-	if len(line) < length || line[0] != '@' || line[1] != '4' || len(line) > length && line[length] != ' ' {
+	if len(line) < length || string(line[:2]) != "@4" || !isWordEnd(line, length) {
 		return false
 	}
 	if _, err := hex.Decode(label[:], line[1:length]); err != nil {

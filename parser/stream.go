@@ -173,6 +173,11 @@ func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 
 // followIdentityDump reports whether the next line is part of an identity dump, which lasts until the next record.
 func (st *stream) followIdentityDump(s *lineShape, line []byte) bool {
-	st.inIdentityDump = s.kind <= kindBlank && (st.inIdentityDump || st.held && evidence.StartsDump(line))
+	switch {
+	case s.kind > kindBlank: // the next record
+		st.inIdentityDump = false
+	case st.held && !st.inIdentityDump:
+		st.inIdentityDump = evidence.StartsDump(line)
+	}
 	return st.inIdentityDump
 }

@@ -58,8 +58,10 @@ func (a *recordAssembler) limitMemory(st *stream) {
 func (a *recordAssembler) evictOldest(keep *stream) *stream {
 	var old *stream
 	for _, s := range a.streams {
-		if s != a.root && s != keep &&
-			(old == nil || s.lastUsed < old.lastUsed || s.lastUsed == old.lastUsed && s.id < old.id) {
+		if s == a.root || s == keep {
+			continue
+		}
+		if old == nil || s.wasUsedBefore(old) {
 			old = s
 		}
 	}
@@ -73,6 +75,14 @@ func (a *recordAssembler) evictOldest(keep *stream) *stream {
 		a.lastStream = nil
 	}
 	return old
+}
+
+// wasUsedBefore reports whether st was last used before other. The ID breaks a tie, so that map order does not.
+func (st *stream) wasUsedBefore(other *stream) bool {
+	if st.lastUsed != other.lastUsed {
+		return st.lastUsed < other.lastUsed
+	}
+	return st.id < other.id
 }
 
 // flushStale emits records that have been held for a long time, which bounds the reordering between streams.

@@ -95,8 +95,10 @@ func cutStructuredData(p []byte) (rest []byte, ok bool) {
 			i++
 		case p[i] == '"':
 			quoted = !quoted
-		case p[i] == ']' && !quoted && (i+1 == len(p) || p[i+1] != '['):
-			return p[i+1:], true
+		case p[i] == ']' && !quoted:
+			if rest = p[i+1:]; !bytes.HasPrefix(rest, []byte("[")) { // no further element follows
+				return rest, true
+			}
 		}
 	}
 	return nil, false

@@ -22,7 +22,9 @@ func (t *timeRange) add(at timestamp) {
 
 // extend advances the end of the time range for lines that are not parsed as records.
 func (t *timeRange) extend(at timestamp) {
-	if (at.clock == t.last.clock || at.hasDate() && t.last.hasDate()) && t.last.before(at) {
+	bothDated := at.hasDate() && t.last.hasDate()
+	isComparable := bothDated || at.clock == t.last.clock
+	if isComparable && t.last.before(at) {
 		t.last.sec, t.last.nsec = at.sec, at.nsec
 	}
 }

@@ -117,7 +117,11 @@ func (c *classifier) parseTimestamp(b []byte) (s timestamp, n, digits int, z zon
 
 // parseFraction parses .123 or ,123 at b[n]. Digits beyond nanoseconds are skipped.
 func parseFraction(b []byte, n int) (nsec int32, next, digits int) {
-	if n+1 >= len(b) || b[n] != '.' && b[n] != ',' || !isDigit(b[n+1]) {
+	if n+1 >= len(b) {
+		return 0, n, 0
+	}
+	isDecimalMark := b[n] == '.' || b[n] == ','
+	if !isDecimalMark || !isDigit(b[n+1]) {
 		return 0, n, 0
 	}
 	scale := int32(100_000_000)
@@ -161,19 +165,41 @@ func parseZone(b []byte, n int) (z zoneKind, east int64, next int) {
 
 // parseDateTime parses 2006-01-02T15:04:05 as Unix seconds. The date may use slashes, and a space may replace the T.
 func parseDateTime(b []byte) (int64, bool) {
-	if len(b) < 19 || b[4] != b[7] || b[4] != '-' && b[4] != '/' || b[10] != 'T' && b[10] != ' ' {
+	if len(b) < len("2006-01-02T15:04:05") {
 		return 0, false
 	}
-	y1, ok1 := parseTwoDigits(b, 0)
-	y2, ok2 := parseTwoDigits(b, 2)
-	m, ok3 := parseTwoDigits(b, 5)
-	d, ok4 := parseTwoDigits(b, 8)
-	clock, ok5 := parseTimeOfDay(b[11:19])
-	y := y1*100 + y2
-	if !(ok1 && ok2 && ok3 && ok4 && ok5) || m < 1 || m > 12 || d < 1 || d > daysInMonth(y, m) {
+	if b[10] != 'T' && b[10] != ' ' {
 		return 0, false
 	}
-	return daysSinceEpoch(y, m, d)*86400 + clock, true
+	days, ok := parseDate(b)
+	if !ok {
+		return 0, false
+	}
+	seconds, ok := parseTimeOfDay(b[11:19])
+	if !ok {
+		return 0, false
+	}
+	return days*86400 + seconds, true
+}
+
+// parseDate parses the first ten bytes of b, 2006-01-02 or 2006/01/02, as days since 1970.
+func parseDate(b []byte) (int64, bool) {
+	isSeparator := b[4] == '-' || b[4] == '/'
+	if !isSeparator || b[7] != b[4] {
+		return 0, false
+	}
+	century, hasCentury := parseTwoDigits(b, 0)
+	year, hasYear := parseTwoDigits(b, 2)
+	month, hasMonth := parseTwoDigitsBetween(b, 5, 1, 12)
+	if !hasCentury || !hasYear || !hasMonth {
+		return 0, false
+	}
+	year += 100 * century
+	day, hasDay := parseTwoDigitsBetween(b, 8, 1, daysInMonth(year, month))
+	if !hasDay {
+		return 0, false
+	}
+	return daysSinceEpoch(year, month, day), true
 }
 
 // parseTimeOfDay parses 15:04:05 as seconds since midnight. It accepts a leap second.
@@ -181,13 +207,19 @@ func parseTimeOfDay(b []byte) (int64, bool) {
 	if len(b) < 8 || b[2] != ':' || b[5] != ':' {
 		return 0, false
 	}
-	h, ok1 := parseTwoDigits(b, 0)
-	m, ok2 := parseTwoDigits(b, 3)
-	s, ok3 := parseTwoDigits(b, 6)
-	if !ok1 || !ok2 || !ok3 || h > 23 || m > 59 || s > 60 {
+	hour, hasHour := parseTwoDigitsBetween(b, 0, 0, 23)
+	minute, hasMinute := parseTwoDigitsBetween(b, 3, 0, 59)
+	second, hasSecond := parseTwoDigitsBetween(b, 6, 0, 60)
+	if !hasHour || !hasMinute || !hasSecond {
 		return 0, false
 	}
-	return int64(h)*3600 + int64(m)*60 + int64(s), true
+	return int64(hour)*3600 + int64(minute)*60 + int64(second), true
+}
+
+// parseTwoDigitsBetween parses the two digits at b[i], and reports whether they are a number from least to most.
+func parseTwoDigitsBetween(b []byte, i, least, most int) (int, bool) {
+	n, ok := parseTwoDigits(b, i)
+	return n, ok && n >= least && n <= most
 }
 
 // daysSinceEpoch returns the days from 1970-01-01 to a Gregorian date, using Howard Hinnant's days_from_civil.
@@ -219,5 +251,3 @@ func parseTwoDigits(b []byte, i int) (int, bool) {
 	hi, lo := b[i]-'0', b[i+1]-'0'
 	return int(hi)*10 + int(lo), hi <= 9 && lo <= 9
 }
-
-func isDigit(c byte) bool { return c-'0' <= 9 }

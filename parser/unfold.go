@@ -108,10 +108,10 @@ func haveSimilarRecordStart(a, b []byte) bool {
 		x, y := a[i], b[i]
 		switch {
 		case isDigit(x) || isDigit(y):
-			if !isDigit(x) && x != ' ' || !isDigit(y) && y != ' ' { // [  7.123] and [71611.203]
+			if !isDigitOrSpace(x) || !isDigitOrSpace(y) { // [  7.123] and [71611.203]
 				return false
 			}
-		case named && i < 3 && x|0x20 >= 'a' && x|0x20 <= 'z' && y|0x20 >= 'a' && y|0x20 <= 'z':
+		case named && i < 3 && isLetter(x) && isLetter(y): // Nov and Dec
 		case x != y:
 			return false
 		}
@@ -144,14 +144,8 @@ func (r *unfoldReader) rejoinNextLine() error {
 				r.held, r.from = append(r.held[:0], line...), r.line
 			}
 			r.atEdge = n == r.width
-			open := bytes.HasPrefix(r.held, []byte(`{"`)) && !bytes.HasSuffix(line, []byte("}"))
-			// trailing spaces were not copied
-			if missing := r.width - n; missing > 0 && (missing < 3 || open) && ended {
-				next, _ := r.r.Peek(len(r.recordStart))
-				if r.atEdge = !haveSimilarRecordStart(next, r.recordStart) &&
-					bytes.IndexByte(next, '\n') != 0; r.atEdge {
-					r.held = append(r.held, bytes.Repeat([]byte(" "), missing)...)
-				}
+			if ended && n < r.width {
+				r.restoreTrailingSpaces(line, r.width-n)
 			}
 			r.line++
 		}
@@ -163,6 +157,21 @@ func (r *unfoldReader) rejoinNextLine() error {
 			return nil
 		}
 	}
+}
+
+// restoreTrailingSpaces pads the held text if line, which is missing that many columns, was folded after spaces that
+// were not copied.
+func (r *unfoldReader) restoreTrailingSpaces(line []byte, missing int) {
+	inOpenObject := bytes.HasPrefix(r.held, []byte(`{"`)) && !bytes.HasSuffix(line, []byte("}"))
+	if missing >= 3 && !inOpenObject {
+		return // the line ended by itself
+	}
+	next, _ := r.r.Peek(len(r.recordStart))
+	if haveSimilarRecordStart(next, r.recordStart) || bytes.HasPrefix(next, []byte("\n")) {
+		return // nothing continues the line
+	}
+	r.atEdge = true
+	r.held = append(r.held, bytes.Repeat([]byte(" "), missing)...)
 }
 
 // flush outputs the line being rejoined.
@@ -181,11 +190,19 @@ const minWordWrapLength = 70
 // isWordWrapped reports whether p is the rest of the held record, wrapped between two words: p starts in the middle of
 // a sentence, and the previous line was long.
 func (st *stream) isWordWrapped(p, ident []byte, m *lineInfo) bool {
-	if !st.held || st.ended || st.kind == kindDump || len(ident) > 0 || len(p) == 0 || st.line+st.lines != m.line {
+	isOpenRecord := st.held && !st.ended && st.kind != kindDump
+	isNextLine := st.line+st.lines == m.line
+	if !isOpenRecord || !isNextLine {
 		return false
 	}
-	return m.boxed ||
-		st.lastLineLen >= minWordWrapLength && p[0] >= 'a' && p[0] <= 'z' && !format.IsStackFrame(unsafeString(p))
+	if len(ident) > 0 || len(p) == 0 { // wrapping neither repeats a collector's prefix nor leaves an empty line
+		return false
+	}
+	if m.boxed {
+		return true
+	}
+	startsMidSentence := p[0] >= 'a' && p[0] <= 'z'
+	return st.lastLineLen >= minWordWrapLength && startsMidSentence && !format.IsStackFrame(unsafeString(p))
 }
 
 // appendWordWrapped appends the rest of a word-wrapped line to the held record, separated by a space.

@@ -48,9 +48,10 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	if relevant {
 		a.recordJournaldSuppression(st, p, wrapperTime)
 	}
-	hasPID := bytes.HasSuffix(ident, []byte("]")) // its writer has been judged; see ignores
-	if !a.emitUnstructured ||
-		!relevant && (a.unstructuredCount >= maxUnstructuredLines || !hasPID && a.isBystander(st)) {
+	if !a.emitUnstructured {
+		return
+	}
+	if !relevant && !a.acceptsUnattributedLine(st, ident) {
 		return
 	}
 	a.unstructuredCount++
@@ -93,6 +94,15 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 	}
 	a.emit(&a.ev)
 	a.ev.Loose = false // the JSON fast path does not reset this field
+}
+
+// acceptsUnattributedLine reports whether to emit an unstructured line of st that mentions no known program.
+func (a *recordAssembler) acceptsUnattributedLine(st *stream, ident []byte) bool {
+	if a.unstructuredCount >= maxUnstructuredLines {
+		return false
+	}
+	hasPID := bytes.HasSuffix(ident, []byte("]")) // its writer has been judged; see ignores
+	return hasPID || !a.isBystander(st)
 }
 
 // isBystander reports whether a host, pod or container has logged no records although others have. What Docker,

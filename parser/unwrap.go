@@ -166,7 +166,7 @@ func (u *unwrapper) unwrapTimestamp(line []byte, w *unwrappedLine) bool {
 		return false
 	}
 	at, n, _, z := u.classifier.parseTimestamp(line)
-	if n == 0 || z == zoneNone || n < len(line) && line[n] != ' ' {
+	if n == 0 || z == zoneNone || !isWordEnd(line, n) {
 		return false
 	}
 	if f, _ := format.Detect(unsafeString(line)); f != nil { // the timestamp is part of the record
@@ -195,8 +195,11 @@ func cutWord(p []byte) (word, rest []byte, ok bool) {
 // isValidHostOrServiceName reports whether p is a valid host, container or service name.
 func isValidHostOrServiceName(p []byte) bool {
 	for _, c := range p {
-		if !isDigit(c) && (c|0x20 < 'a' || c|0x20 > 'z') &&
-			c != '-' && c != '_' && c != '.' && c != '@' && c != ':' && c != '/' {
+		switch c {
+		case '-', '_', '.', '@', ':', '/':
+			continue
+		}
+		if !isLetter(c) && !isDigit(c) {
 			return false
 		}
 	}

@@ -17,9 +17,11 @@ import (
 // followRun keeps the clock of st on the run of the process that wrote a record without a date.
 func (a *recordAssembler) followRun(st *stream, s *lineShape, record []byte) {
 	pid, clock := processID(record), &st.clock
-	if s.wall.hasDate() || pid != clock.pid || s.at.before(clock.cSDK.value) { // the piece may end here
+	stepsBack := s.at.before(clock.cSDK.value)
+	if s.wall.hasDate() || pid != clock.pid || stepsBack { // the piece may end here
 		st.earlierRun = cmp.Or(clock.run(), st.earlierRun)
 	}
+	mayHaveRestarted := stepsBack && pid < diagnosis.MinDistinctPID // a restarted container gets the same low PID
 	switch {
 	case s.wall.hasDate():
 		clock.pid, clock.inRun = pid, true
@@ -29,7 +31,7 @@ func (a *recordAssembler) followRun(st *stream, s *lineShape, record []byte) {
 		if start, known := a.calendar.startOf(a.source.Name, st.id); known {
 			clock.continueRun(diagnosis.Run{PID: pid, Uptime: uptime, Start: start})
 		}
-	case pid == clock.pid && clock.inRun && (pid >= diagnosis.MinDistinctPID || !s.at.before(clock.cSDK.value)):
+	case pid == clock.pid && clock.inRun && !mayHaveRestarted:
 		clock.cSDK.value = s.at // a step back is no restart
 	case pid != clock.pid || clock.cSDK.value.since(s.at) > 2*time.Second:
 		clock.inRun = false

@@ -101,9 +101,9 @@ func hasWarningLetter(raw []byte) bool {
 				break
 			}
 			i += skip
+			followsTimeOrNumber := raw[i-1] == ' ' && (isDigit(raw[i-2]) || raw[i-2] == ']')
 			startsHere := func(text []byte) bool { return bytes.HasPrefix(raw[i-1:], text) }
-			if raw[i-1] == ' ' && (isDigit(raw[i-2]) || raw[i-2] == ']') &&
-				slices.ContainsFunc(shortWarningTexts, startsHere) {
+			if followsTimeOrNumber && slices.ContainsFunc(shortWarningTexts, startsHere) {
 				return true
 			}
 		}

@@ -41,9 +41,11 @@ func detectWrapping(head []byte) *wrapping {
 	var lines [][]byte
 	for line := range bytes.Lines(head) {
 		line = bytes.TrimRight(line, "\r\n")
-		if len(line) > maxWrapWidth && hasInnerSpace(bytes.TrimLeft(line, "> ")) && hasTimedRecord(line) ||
-			len(line) > 0 && startsExportEntry(line) {
-			return nil
+		if len(line) > maxWrapWidth && hasInnerSpace(bytes.TrimLeft(line, "> ")) && hasTimedRecord(line) {
+			return nil // wrapping would have broken this record
+		}
+		if len(line) > 0 && startsExportEntry(line) {
+			return nil // the short lines are the fields of a journal export
 		}
 		lines = append(lines, line)
 	}

@@ -54,10 +54,13 @@ func isClientLine(word, stamp, after string) bool {
 	default:
 		return true
 	}
+	isUptime := len(stamp) == len("        0.000")
+	isISOTime := len(stamp) > 10 && stamp[10] == 'T'
+	if isUptime || isISOTime || strings.HasPrefix(after, "\t") {
+		return true
+	}
 	place, _, _ := strings.Cut(strings.TrimLeft(after, " "), " ")
-	return after != "" && after[0] == '\t' || len(stamp) == len("        0.000") ||
-		len(stamp) > 10 && stamp[10] == 'T' ||
-		IsSourceLocation(place)
+	return IsSourceLocation(place)
 }
 
 // isSwiftHeading reports whether a record of an Apple client is a heading, such as "Network Path Update:".

@@ -32,7 +32,11 @@ func cutHclog(line string) (h Header, ok bool) {
 		h.End = len(h.Time) + len(" ")
 	}
 	word, rest, ok := strings.Cut(strings.TrimPrefix(tail, "["), "] ")
-	if !ok || tail[0] != '[' || h.Time == "" && !strings.HasPrefix(strings.TrimLeft(rest, " "), "raft") {
+	if !ok || tail[0] != '[' {
+		return h, false
+	}
+	// Many programs start a line with [INFO], so a line without a time must name Raft.
+	if h.Time == "" && !strings.HasPrefix(strings.TrimLeft(rest, " "), "raft") {
 		return h, false
 	}
 	switch word {

@@ -32,7 +32,12 @@ type LogcatHeader struct {
 }
 
 func cutLogcat(line string) (Header, bool) {
-	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' || line[10] == 'T' {
+	if len(line) < len("11-22 19:32:09.476") {
+		return Header{}, false
+	}
+	startsWithDate := line[2] == '-' || line[4] == '-' // 11-22 or 2026-11-22
+	isISOTime := line[10] == 'T'
+	if !startsWithDate || isISOTime {
 		return Header{}, false
 	}
 	h, ok := CutLogcatHeader(line)

@@ -50,7 +50,11 @@ func parseNodeCrash(ev *event.Event, line, more string) string {
 
 // IsNodeStackLine reports whether s is a frame of a Node.js stack trace, or one of the lines that follow the frames.
 func IsNodeStackLine(s string) bool {
-	return strings.HasPrefix(s, "Emitted 'error' event ") ||
-		strings.HasPrefix(s, "Node.js v") && isNumeric(s[len("Node.js v"):], ".") ||
-		strings.Contains(s, " at ") && nodeFrame().MatchString(s)
+	if strings.HasPrefix(s, "Emitted 'error' event ") {
+		return true
+	}
+	if version, ok := strings.CutPrefix(s, "Node.js v"); ok && isNumeric(version, ".") {
+		return true
+	}
+	return strings.Contains(s, " at ") && nodeFrame().MatchString(s)
 }

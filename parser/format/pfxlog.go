@@ -61,9 +61,13 @@ func beginsWithLocation(s string) bool {
 	if IsSourceLocation(name) {
 		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
 	}
+	if isDotNetClass(name) {
+		return true
+	}
+	// pfxlog follows the function with a colon, a [context] or |channels|.
 	rest := s[end:]
-	return isDotNetClass(name) ||
-		IsStackFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
+	endsLikeFunction := colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |")
+	return endsLikeFunction && IsStackFrame(name)
 }
 
 // isSourceFile reports whether name has a source file extension. This distinguishes file.c:12 from host.example:443.
