@@ -76,8 +76,10 @@ func (c *actionCall) isValid() bool {
 		return false
 	}
 	want := c.action.Args
-	return len(c.args) == len(want) ||
-		len(c.args) > len(want) && len(want) > 0 && strings.HasPrefix(want[len(want)-1], "...")
+	if isVariadic := len(want) > 0 && strings.HasPrefix(want[len(want)-1], "..."); isVariadic {
+		return len(c.args) >= len(want)
+	}
+	return len(c.args) == len(want)
 }
 
 const mergeStderr = " 2>&1"
@@ -111,19 +113,32 @@ func (c *actionCall) expand(form string) string {
 func (c *actionCall) form(in DetectedInstallation, version string) *ActionForm {
 	for i := range c.action.Forms {
 		f := &c.action.Forms[i]
-		if f.In == in.ID() && (f.First == "" || slices.Index(c.args, f.First) == 0) &&
-			(!f.Clustered || in.Clustered) && in.placeholderValue(f.Unknown) == "" &&
-			fitsKnownVersion(f.Versions, version) {
-			if f.Command == "" && !f.Omit {
-				return nil
-			}
-			return f
+		if !f.fits(c.args, in, version) {
+			continue
 		}
+		if isImpossible := f.Command == "" && !f.Omit; isImpossible {
+			return nil
+		}
+		return f
 	}
 	if in.ID() == packageInstallation || slices.Contains(c.action.Also, in.ID()) {
 		return &ActionForm{Command: c.action.Command}
 	}
 	return nil
+}
+
+// fits reports whether the form is meant for a call with these arguments, in an installation of an OpenZiti version.
+func (f *ActionForm) fits(args []string, in DetectedInstallation, version string) bool {
+	if f.In != in.ID() {
+		return false
+	}
+	if f.First != "" && slices.Index(args, f.First) != 0 {
+		return false
+	}
+	if f.Clustered && !in.Clustered {
+		return false
+	}
+	return in.placeholderValue(f.Unknown) == "" && fitsKnownVersion(f.Versions, version)
 }
 
 // fitsKnownVersion reports whether versions is empty, or contains a version that is known.

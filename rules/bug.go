@@ -39,9 +39,12 @@ func (b *Bug) Affects(version string) (has, known bool) {
 
 // IsAbsentFrom reports whether a version is known not to have the bug. A prerelease may precede its release's fix.
 func (b *Bug) IsAbsentFrom(version string) bool {
-	has, known := b.Affects(version)
+	if has, known := b.Affects(version); has || !known {
+		return false
+	}
 	release, _, isPrerelease := strings.Cut(strings.TrimPrefix(version, "v"), "-")
-	return known && !has && (!isPrerelease || !slices.Contains(b.Fixed, release))
+	mayPrecedeFix := isPrerelease && slices.Contains(b.Fixed, release)
+	return !mayPrecedeFix
 }
 
 // NearestFix returns the earliest fixed version after the given one or, if there is none, the last one listed.
@@ -50,7 +53,9 @@ func (b *Bug) NearestFix(version string) string {
 	best, at := "", [3]int{}
 	for _, f := range b.Fixed {
 		fixed, ok := parseVersion(f)
-		if ok && slices.Compare(fixed[:], v[:]) > 0 && (best == "" || slices.Compare(fixed[:], at[:]) < 0) {
+		isUpgrade := ok && slices.Compare(fixed[:], v[:]) > 0
+		isNearest := best == "" || slices.Compare(fixed[:], at[:]) < 0
+		if isUpgrade && isNearest {
 			best, at = f, fixed
 		}
 	}

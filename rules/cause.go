@@ -148,7 +148,9 @@ func (l *LineContext) judgeCause(c *Cause) (logic.Truth, Guard) {
 	switch {
 	case a.ruledOut || state == logic.No:
 		return logic.No, a.open
-	case a.open.clause() == "" && (a.confirmed || state == logic.Yes || l.containsAny(c.ConfirmedBy)):
+	case a.open.clause() != "": // the line cannot confirm a cause while the reader has something left to check
+		return l.settled[c.ID], a.open
+	case a.confirmed || state == logic.Yes || l.containsAny(c.ConfirmedBy):
 		return logic.Yes, a.open
 	}
 	return l.settled[c.ID], a.open

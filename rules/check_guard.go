@@ -88,7 +88,8 @@ func (c *checker) checkStepConditions(p position, id string, steps []Remediation
 // are covered by the step that inserts it, and those of released packs have no purpose.
 func (c *checker) unmarkedRisk(p position, id string, step *RemediationStep) string {
 	isOfPack := c.set.builtin[p.file] && !c.set.precompiled && c.set.recipes[id] == nil
-	isCurrent := step.Purpose != "" || step.Recipe != "" && step.Do == "" && c.set.hasPurpose(step.Recipe)
+	onlyInsertsRecipe := step.Recipe != "" && step.Do == ""
+	isCurrent := step.Purpose != "" || onlyInsertsRecipe && c.set.hasPurpose(step.Recipe)
 	if step.Risky || !isOfPack || !isCurrent || step.Purpose.Looks() {
 		return ""
 	}

@@ -119,6 +119,13 @@ func isTypoOf(name, word string) bool {
 	for a != "" && b != "" && a[len(a)-1] == b[len(b)-1] {
 		a, b = a[:len(a)-1], b[:len(b)-1]
 	}
-	return len(a)+len(b) <= 1 || len(a) == 1 && len(b) == 1 && len(word) >= minLettersToReplace ||
-		len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+	// Only the parts that differ are left.
+	switch {
+	case len(a) == 1 && len(b) == 1: // a letter was replaced
+		return len(word) >= minLettersToReplace
+	case len(a) == 2 && len(b) == 2: // two letters may have been swapped
+		return a[0] == b[1] && a[1] == b[0]
+	default: // a letter may be added or missing
+		return len(a)+len(b) <= 1
+	}
 }

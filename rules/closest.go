@@ -54,7 +54,9 @@ func (sig *Signature) messages() []string {
 	}
 	for i := range sig.When {
 		for _, f := range sig.When[i].ownFields() {
-			if (f.Field == "msg" || f.Field == "error") && f.Text != "" && f.Op != OpRegex && f.Op != OpNot {
+			isMessage := f.Field == "msg" || f.Field == "error"
+			isSpelledOut := f.Text != "" && f.Op != OpRegex && f.Op != OpNot
+			if isMessage && isSpelledOut {
 				out = append(out, f.Text)
 			}
 		}
@@ -85,11 +87,12 @@ func splitWords(text string) []string {
 func longestCommonRun(piece, text []string) int {
 	row, longest := make([]int, len(text)+1), 0
 	for i, x := range piece {
+		mayBeTruncated := i == len(piece)-1 && len(x) > 1
 		for j := len(text); j > 0; j-- {
 			switch w := text[j-1]; {
 			case w == "":
 				row[j] = row[j-1]
-			case w == x || i == len(piece)-1 && len(x) > 1 && strings.HasPrefix(w, x):
+			case w == x, mayBeTruncated && strings.HasPrefix(w, x):
 				row[j] = row[j-1] + 1
 			default:
 				row[j] = 0

@@ -24,8 +24,10 @@ func FillCommand(command string, value ValueFunc) string {
 		quote = openQuoteAfter(quote, command[last:at[0]])
 		last = at[1]
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
-		switch v := value.First(m[1]); {
-		case v == "" || v[0] == '-' && !insideWord(b.String()) || !hasExpectedForm(v, m[1], command[:at[0]]):
+		v := value.First(m[1])
+		looksLikeOption := strings.HasPrefix(v, "-") && !insideWord(b.String())
+		switch {
+		case v == "" || looksLikeOption || !hasExpectedForm(v, m[1], command[:at[0]]): // ask for it below
 		case quote == 0 && ShellQuote(v) != "":
 			suffix := wordSuffix().FindString(command[last:])
 			b.WriteString(ShellQuote(v + suffix))
@@ -64,10 +66,15 @@ func isCompound(command string) bool {
 	for i := 0; i < len(command); i++ {
 		quote = openQuoteAfter(quote, command[i:i+1])
 		switch c := command[i]; {
-		case c == '\\' && quote != '\'':
+		case quote == '\'': // nothing is special in single quotes
+		case c == '\\':
 			i++
-		case quote == 0 && strings.IndexByte(";|\n", c) >= 0, quote == 0 && c == '&' && (i == 0 || command[i-1] != '>'),
-			quote != '\'' && (c == '`' || c == '$' && strings.HasPrefix(command[i+1:], "(")):
+		case c == '`', strings.HasPrefix(command[i:], "$("):
+			return true
+		case quote != 0: // double quotes allow a substitution, but no separator
+		case c == ';', c == '|', c == '\n':
+			return true
+		case c == '&' && !strings.HasSuffix(command[:i], ">"): // 2>&1 is not a separator
 			return true
 		}
 	}

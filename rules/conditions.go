@@ -99,7 +99,8 @@ func (f *FieldCondition) precomputeLevelSet() {
 
 // checkLevels reports whether a condition on the level names only valid levels. If not, it records an error.
 func (f *FieldCondition) checkLevels(d *decoder, n *yaml.Node) bool {
-	if f.Field != "level" || f.Op != OpContains && f.Op != OpIs && f.Op != OpIn {
+	namesValues := f.Op == OpContains || f.Op == OpIs || f.Op == OpIn
+	if f.Field != "level" || !namesValues {
 		return true
 	}
 	for _, l := range append(f.Texts, f.Text) {
@@ -142,7 +143,9 @@ func readFieldCondition(d *decoder, field string, n *yaml.Node) *FieldCondition 
 		return nil
 	}
 	f.Op, f.Text = o, val.Value
-	if o != OpIn && o != OpNot && (val.Kind != yaml.ScalarNode || val.Value == "") {
+	needsString := o != OpIn && o != OpNot // these take a list and a condition
+	hasString := val.Kind == yaml.ScalarNode && val.Value != ""
+	if needsString && !hasString {
 		d.fail(val, "field %q: %s needs a string", field, key.Value)
 		return nil
 	}

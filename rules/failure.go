@@ -174,9 +174,13 @@ func errorChainTail(text string) string {
 	if valueList().MatchString(tail) {
 		return text
 	}
+	if first == 0 { // there is no wrapper
+		return tail
+	}
 	const maxBareWords = 5
 	words := len(strings.Fields(tail))
-	if first == 0 || words > maxBareWords || words > 1 && containsConcreteValue(tail) {
+	standsAlone := words > maxBareWords || words > 1 && containsConcreteValue(tail)
+	if standsAlone {
 		return tail
 	}
 	for i := first - 1; i >= 0 && len(text)-starts[i] <= maxContext; i-- {

@@ -22,7 +22,8 @@ func (i DetectedInstallation) rewritten(command, version string) *ActionForm {
 	for _, r := range i.typ.Rewrites {
 		re := fastre.Cached(anchorPattern(r.Match)).Regexp()
 		at := re.FindStringSubmatchIndex(command)
-		if at != nil && (!r.Clustered || i.Clustered) && fitsKnownVersion(r.Versions, version) {
+		fitsInstallation := !r.Clustered || i.Clustered
+		if at != nil && fitsInstallation && fitsKnownVersion(r.Versions, version) {
 			replacement := string(re.ExpandString(nil, r.Replace, command, at))
 			return &ActionForm{Command: replacement, Omit: replacement == "" || replacement == ":"}
 		}

@@ -90,16 +90,30 @@ func (sig *Signature) IsFinding() bool {
 	if sig.Finding != "" {
 		return sig.Finding == True
 	}
-	standsAlone := sig.builtin || !sig.isUserPremise && sig.Severity.Rank() >= diagnosis.Error.Rank()
-	return sig.Severity.Rank() >= diagnosis.Warning.Rank() &&
-		(len(sig.Texts)+len(sig.Frames) > 0 || sig.HarmlessNote == "" && standsAlone)
+	switch {
+	case sig.Severity.Rank() < diagnosis.Warning.Rank():
+		return false
+	case len(sig.Texts) > 0 || len(sig.Frames) > 0:
+		return true
+	case sig.HarmlessNote != "":
+		return false
+	case sig.builtin:
+		return true
+	}
+	return !sig.isUserPremise && sig.Severity.Rank() >= diagnosis.Error.Rank()
 }
 
 // CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.
 func (s *Set) CanBeHarmless(id string) bool {
 	sig := s.byID[id]
-	return sig != nil && (sig.Severity == diagnosis.Info || !sig.IsFinding() || len(s.HarmlessConditions(sig)) > 0 ||
-		s.RetrySettings(sig) != nil)
+	if sig == nil {
+		return false
+	}
+	if sig.Severity == diagnosis.Info || !sig.IsFinding() {
+		return true
+	}
+	// Even a finding is harmless under the conditions that its rule lists, or if a retry succeeds.
+	return len(s.HarmlessConditions(sig)) > 0 || s.RetrySettings(sig) != nil
 }
 
 // IsHarmlessAfterRestart reports whether the signature is expected around a shutdown or a restart.

@@ -190,8 +190,10 @@ func firstPresumingRepair(steps []RemediationStep) int {
 
 // fitsAnyError reports whether a step is safe and useful without the steps around it.
 func fitsAnyError(st RemediationStep) bool {
-	return st.Purpose == diagnosis.ToRestore || st.Purpose == diagnosis.ToConfirm ||
-		st.isFor(AnyCause) && !st.Risky && st.Recipe == ""
+	if st.Purpose == diagnosis.ToRestore || st.Purpose == diagnosis.ToConfirm {
+		return true
+	}
+	return st.isFor(AnyCause) && !st.Risky && st.Recipe == ""
 }
 
 // hasStepForLine reports whether the line confirms what one of the steps is for.

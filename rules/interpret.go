@@ -56,7 +56,8 @@ func (s *Set) Interpret(text string, read ParseFunc) Interpretation {
 	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
 	// A generic error is explained as just that, even though the messages of some rules contain it.
 	generic := m != nil && !m.hasSignature()
-	if !generic && errorCode().MatchString(phrase) && len(x.Candidates) > 0 || s.codeSignature(phrase) != nil {
+	isCodeInMessages := !generic && errorCode().MatchString(phrase) && len(x.Candidates) > 0
+	if isCodeInMessages || s.codeSignature(phrase) != nil {
 		return s.interpretCode(phrase, x.Candidates)
 	}
 	if !generic && hasClearBestCandidate(x.Candidates, phrase) {
@@ -222,5 +223,12 @@ func (s *Set) candidates(phrase string) []Candidate {
 // hasClearBestCandidate reports whether the first candidate is close enough to be explained in full.
 func hasClearBestCandidate(list []Candidate, phrase string) bool {
 	const few, minShare = 3, 0.4
-	return len(list) > 0 && (len(list) <= few || list[0].share >= minShare && strings.Contains(phrase, " "))
+	if len(list) == 0 {
+		return false
+	}
+	if len(list) <= few {
+		return true
+	}
+	// A single word that many messages contain identifies none of them.
+	return strings.Contains(phrase, " ") && list[0].share >= minShare
 }

@@ -79,7 +79,11 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 			sig.ResolvedMeaning = "" // it would hide the user's meaning once the problem is over
 		}
 		isOverride := len(sig.files) > 0
-		sig.staleNoMatch = (sig.staleNoMatch || isOverride && redefinesMatching(n)) && mappingValue(n, "samples") == nil
+		if mappingValue(n, "samples") != nil {
+			sig.staleNoMatch = false
+		} else if isOverride && redefinesMatching(n) {
+			sig.staleNoMatch = true // the inherited samples were written for other conditions
+		}
 		l.d.read(n, sig)
 		if mappingValue(n, "capture") != nil {
 			sig.Capture = mergeCaptures(sig.Capture, inherited)

@@ -46,7 +46,9 @@ func (p *messagePattern) standsAlone(text string) bool {
 	} else {
 		level = ""
 	}
-	if p.short || level == "" && p.size < minStandaloneTextLen || p.generic || p.frames != nil {
+	// Without a level such as ERROR before it, only a long text is distinctive enough.
+	isTooShort := p.short || level == "" && p.size < minStandaloneTextLen
+	if isTooShort || p.generic || p.frames != nil {
 		return false
 	}
 	from, to, ok := findParts(text, p.parts)
@@ -55,8 +57,9 @@ func (p *messagePattern) standsAlone(text string) bool {
 	}
 	before := strings.TrimRight(text[:from], " ")
 	after := strings.TrimLeft(strings.TrimLeftFunc(text[to:], isWordRune), " ")
-	return (before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0) &&
-		(after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0)
+	startsAtBoundary := before == "" || strings.IndexByte(standalonePrefixes, before[len(before)-1]) >= 0
+	endsAtBoundary := after == "" || strings.IndexByte(standaloneSuffixes, after[0]) >= 0
+	return startsAtBoundary && endsAtBoundary
 }
 
 // isWordRune reports whether r can be part of a word or a name, such as ziti-router or ZITI_HOME.

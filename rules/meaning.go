@@ -202,14 +202,28 @@ func (c Class) NamesCause() bool { return c != "" && c != Refused && c != Silenc
 func (l *LineContext) offered(list []RemediationStep) []RemediationStep {
 	return slices.DeleteFunc(list, func(st RemediationStep) bool {
 		versions, _ := ParseVersionRange(st.Versions)
-		changes := st.Risky || st.Warning != "" || st.Recipe != "" || st.Command != "" && !l.set.isReadOnly(st.Command)
-		return !versions.Contains(l.Version) || l.readOnly && changes
+		if !versions.Contains(l.Version) {
+			return true
+		}
+		return l.readOnly && l.set.mayChangeSystem(st)
 	})
+}
+
+// mayChangeSystem reports whether a step carries a risk, inserts a recipe or has a command that is not read-only.
+func (s *Set) mayChangeSystem(st RemediationStep) bool {
+	if st.Risky || st.Warning != "" || st.Recipe != "" {
+		return true
+	}
+	return st.Command != "" && !s.isReadOnly(st.Command)
 }
 
 // acts reports whether a step is a fix by itself.
 func (s *Set) acts(st RemediationStep) bool {
-	return st.Recipe == "" && !st.Purpose.Looks() && (st.Command == "" || !s.isReadOnly(st.Command))
+	if st.Recipe != "" || st.Purpose.Looks() {
+		return false
+	}
+	isManual := st.Command == ""
+	return isManual || !s.isReadOnly(st.Command)
 }
 
 // ConfirmedCause returns the one of some causes that the logs confirm, or nil.

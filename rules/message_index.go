@@ -224,8 +224,12 @@ func relayedError(msg string) string {
 // consider evaluates a pattern that occurs in value, which is the part of the record at the given depth.
 func (s *textSelector) consider(st *messagePattern, value string, depth int) {
 	c := textMatch{messagePattern: st, score: st.fitScore(s.set, s.Event), depth: depth, value: value}
+	if c.score <= 0 {
+		return
+	}
 	// The CLI shares some API errors with the SDKs, but not their messages.
-	if c.score <= 0 || st.program == "cli" && s.Program == "" && s.author != "" && s.author != "cli" {
+	hasOtherAuthor := s.Program == "" && s.author != "" && s.author != "cli"
+	if st.program == "cli" && hasOtherAuthor {
 		return
 	}
 	// A short text such as "cannot open %s: %s" is known by its source file. In a record without one, it must be the
@@ -422,10 +426,12 @@ func stripMajorVersions(text string) string {
 		for end < len(text) && text[end] >= '0' && text[end] <= '9' {
 			end++
 		}
-		if end == i+2 || end < len(text) && text[end] != '/' && text[end] != '.' {
-			b.WriteString(text[:end])
-		} else {
+		hasNumber := end > i+len("/v")
+		endsElement := end == len(text) || text[end] == '/' || text[end] == '.'
+		if hasNumber && endsElement {
 			b.WriteString(text[:i])
+		} else {
+			b.WriteString(text[:end])
 		}
 		text = text[end:]
 	}

@@ -57,10 +57,11 @@ const (
 func (mv *Move) readNode(d *decoder, n *yaml.Node) {
 	type plain Move
 	d.read(n, (*plain)(mv))
+	hasConditions := mv.Quotes != "" || mv.Members != "" || len(mv.Unless) > 0
 	switch {
 	case mv.Was != "" && mv.Was != wasCause && mv.Was != wasSymptom:
 		d.fail(n, "move to %q: was must be %s or %s, not %q", mv.To, wasCause, wasSymptom, mv.Was)
-	case mv.Was == "" && (mv.Quotes != "" || mv.Members != "" || len(mv.Unless) > 0):
+	case mv.Was == "" && hasConditions:
 		d.fail(n, "move to %q: quotes, members and unless need was", mv.To)
 	case mv.Members != "" && memberTests[mv.Members] == nil:
 		d.fail(n, "move to %q: members must be %s", mv.To, textutil.Or(textutil.SortedKeys(memberTests)))
@@ -114,7 +115,9 @@ func (s *Set) AddQuotedIDs(d *diagnosis.Diagnosis, rows []diagnosis.Signature) {
 		}
 		holds := quotes(cmp.Or(mv.Quotes, mv.From))
 		if test := memberTests[mv.Members]; test != nil {
-			holds = (holds || mv.Quotes == "") && d.Members != nil && test(d.Members.Members)
+			// A test of the members needs no quotation, unless the move asks for one.
+			hasRequiredQuote := holds || mv.Quotes == ""
+			holds = hasRequiredQuote && d.Members != nil && test(d.Members.Members)
 		}
 		if holds && !slices.ContainsFunc(mv.Unless, quotes) {
 			former[mv.Was] = append(former[mv.Was], s.AllIDs(mv.From)...)
@@ -263,8 +266,12 @@ func (s *Set) applyDiagnosisMoves() {
 // texts would take its lines.
 func (s *Set) undoSplitsOf(r *Reason) {
 	for _, mv := range s.moves {
+		to := s.reasonByID[mv.To]
+		if mv.From != r.ID || to == nil {
+			continue
+		}
 		// Only the compiled pack has no positions for reasons.
-		if to := s.reasonByID[mv.To]; mv.From == r.ID && to != nil && (to.pos.file == "" || s.builtin[to.pos.file]) {
+		if isBuiltin := to.pos.file == "" || s.builtin[to.pos.file]; isBuiltin {
 			delete(s.reasonByID, mv.To)
 		}
 	}

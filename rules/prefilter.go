@@ -51,7 +51,9 @@ func (s *Set) Prefilter(
 			m := &marks[at[part]]
 			*m = all[h.Owner]
 			m.At = h.At
-			m.Weak = m.Weak || saturated && m.ID != event.WarningLevelMarkID && limited[m.ID]
+			if saturated && !m.Weak && m.ID != event.WarningLevelMarkID { // an alarm's mark has no alternative
+				m.Weak = limited[m.ID]
+			}
 			at[part]++
 		}
 		return marks

@@ -69,7 +69,9 @@ func (c *checker) checkRetry(sig *Signature, r *Retry) {
 			c.fail(sig.pos, sig.ID, "retried: subject: the signature does not capture %q", name)
 		}
 	}
-	if a := c.set.operations[sig.Operation]; r.Once && len(r.Success) == 0 && (a == nil || len(a.Success) == 0) {
+	operation := c.set.operations[sig.Operation]
+	inheritsSuccess := operation != nil && len(operation.Success) > 0
+	if r.Once && len(r.Success) == 0 && !inheritsSuccess {
 		c.fail(sig.pos, sig.ID, "retried: once: nothing can end an episode; list the signatures that do in success")
 	}
 }

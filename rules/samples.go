@@ -70,21 +70,23 @@ func (s *Set) checkSample(sig *Signature, text string, read, unfiltered ParseFun
 			near = sig.nearness(e).describe()
 		}
 	})
-	switch {
-	case must && lost != "":
-		return fmt.Sprintf("the conditions hold, but the line does not contain the hint %q", lost)
-	case must && hits > 0 || !must && hits == 0 && events > 0:
-		return ""
-	case events == 0 && must && unfiltered != nil:
-		return s.checkSample(sig, text, unfiltered, nil, true)
-	case events == 0 && must:
-		return "the line is not in a supported log format"
-	case events == 0:
-		return "" // the prefilter skipped it, so no signature can match
-	case must:
-		return near
+	if !must {
+		if hits > 0 {
+			return "the signature matched it"
+		}
+		return "" // even if the prefilter skipped the line, since no signature can match it then
 	}
-	return "the signature matched it"
+	switch {
+	case lost != "":
+		return fmt.Sprintf("the conditions hold, but the line does not contain the hint %q", lost)
+	case hits > 0:
+		return ""
+	case events > 0:
+		return near
+	case unfiltered != nil: // the prefilter may have skipped the line
+		return s.checkSample(sig, text, unfiltered, nil, true)
+	}
+	return "the line is not in a supported log format"
 }
 
 // Nearness describes how close an event comes to matching a signature.
@@ -147,11 +149,14 @@ func describeField(field, v string, has bool) string {
 
 // similarity returns roughly the fraction of the condition's words that occur in v. It is always less than 1.
 func (f *FieldCondition) similarity(v string) float64 {
-	text := f.Text
-	if f.Op == OpRegex || f.Op == OpNot || f.Op == OpExists || f.Op == OpGreater || f.Op == OpLess || v == "" {
+	if v == "" {
 		return 0
 	}
-	if f.Op == OpIn {
+	text := f.Text
+	switch f.Op {
+	case OpRegex, OpNot, OpExists, OpGreater, OpLess: // these have no words to look for
+		return 0
+	case OpIn:
 		text = strings.Join(f.Texts, " ")
 	}
 	words := strings.Fields(strings.ToLower(text))

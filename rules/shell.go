@@ -36,8 +36,9 @@ func simpleCommands(command string) iter.Seq2[string, string] {
 	return func(yield func(string, string) bool) {
 		from := 0
 		for i := range unquoted(command) {
-			// 2>&1 is not a separator
-			if i < from || strings.IndexByte(";|&\n", command[i]) < 0 || i > 0 && command[i-1] == '>' {
+			isRedirection := i > 0 && command[i-1] == '>' // as in 2>&1
+			isSeparator := strings.IndexByte(";|&\n", command[i]) >= 0 && !isRedirection
+			if i < from || !isSeparator {
 				continue
 			}
 			end := len(command) - len(strings.TrimLeft(command[i:], ";|&\n "))

@@ -145,5 +145,7 @@ func containsParts(text string, parts []string, alone bool) bool {
 		return ok
 	}
 	before, after := strings.TrimRight(text[:from], " "), strings.TrimLeft(text[to:], " ")
-	return (before == "" || strings.HasSuffix(before, ":")) && (after == "" || strings.IndexByte(":([,", after[0]) >= 0)
+	startsElement := before == "" || strings.HasSuffix(before, ":")
+	endsElement := after == "" || strings.IndexByte(":([,", after[0]) >= 0
+	return startsElement && endsElement
 }

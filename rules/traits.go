@@ -23,8 +23,12 @@ func (s *Set) IsOnlyCounted(signature string) bool {
 // explain one, and no diagnosis requires it.
 func (s *Set) IsOnlyTimed(signature string) bool {
 	sig := s.byID[signature]
-	return sig != nil && !sig.IsFinding() && (sig.Severity == diagnosis.Info || sig.Operation == "") &&
-		sig.Effect == "" && !s.usages()[signature].inStep
+	if sig == nil || sig.IsFinding() {
+		return false
+	}
+	failsOperation := sig.Operation != "" && sig.Severity != diagnosis.Info
+	canExplain := failsOperation || sig.Effect != ""
+	return !canExplain && !s.usages()[signature].inStep
 }
 
 // IsSuccess reports whether the lines of a signature end or excuse the failures of another.

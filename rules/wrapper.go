@@ -54,7 +54,9 @@ func (sig *Signature) errorArgument(line string) (inner string) {
 	for i := range sig.Texts {
 		parts := sig.Texts[i].literalParts()
 		for k, arg := range betweenParts(line, parts) {
-			if beforeError().MatchString(parts[k]) && isProse(arg) && (inner == "" || len(arg) < len(inner)) {
+			isError := beforeError().MatchString(parts[k]) && isProse(arg)
+			isShortest := inner == "" || len(arg) < len(inner)
+			if isError && isShortest {
 				inner = arg
 			}
 		}

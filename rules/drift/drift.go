@@ -104,7 +104,8 @@ func markGoneBySamples(set *rules.Set, texts []Text, source *Tree, parse rules.P
 	for i := range texts {
 		t := &texts[i]
 		sig := set.Signature(t.Signature)
-		if t.State != Outside || t.Field != "msg" && t.Field != "texts" || isForOlderVersions(sig) {
+		isMessage := t.Field == "msg" || t.Field == "texts"
+		if t.State != Outside || !isMessage || isForOlderVersions(sig) {
 			continue
 		}
 		if t.file != "" && source.hasFile(t.file) {

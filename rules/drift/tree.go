@@ -87,7 +87,7 @@ func (t *Tree) addDir(dir string, warn func(error)) error {
 			return err
 		}
 		base := entry.Name()
-		if entry.IsDir() && (base[0] == '.' || base == "node_modules" || testDir().MatchString(base)) {
+		if entry.IsDir() && isIgnoredDir(base) {
 			return fs.SkipDir
 		}
 		lang := languageOf(name)
@@ -121,6 +121,11 @@ func (t *Tree) addDir(dir string, warn func(error)) error {
 	}
 	t.addC(cFiles)
 	return nil
+}
+
+// isIgnoredDir reports whether a directory is hidden, or holds dependencies or tests rather than the product's source.
+func isIgnoredDir(name string) bool {
+	return name[0] == '.' || name == "node_modules" || testDir().MatchString(name)
 }
 
 type language int

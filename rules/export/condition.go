@@ -361,10 +361,18 @@ func (l *leaf) notStoredReason() string {
 	if l.field == "frames" || l.field == "stack" {
 		return "a stack trace spans many lines, which a log store keeps separately"
 	}
-	if l.op == rules.OpIs && l.text == "{}" || l.op == rules.OpIn && slices.Contains(l.texts, "{}") {
+	if l.comparesWith("{}") {
 		return "a log store flattens objects, so an empty one leaves no field"
 	}
 	return ""
+}
+
+// comparesWith reports whether l tests its field for being exactly value, alone or as one of a list.
+func (l *leaf) comparesWith(value string) bool {
+	if l.op == rules.OpIn {
+		return slices.Contains(l.texts, value)
+	}
+	return l.op == rules.OpIs && l.text == value
 }
 
 // indexesArray reports whether the path of l's field contains an array index.

@@ -81,9 +81,13 @@ func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 // isSimpleSequence reports whether st requires only a single match on the same node within a time limit after first.
 func isSimpleSequence(first, st *rules.Step) bool {
 	single := func(s *rules.Step) bool { return s.Times <= 1 && s.Nodes <= 1 && len(s.Bind) == 0 }
+	if !single(first) || !single(st) {
+		return false
+	}
 	sameNode := first.At != "" && st.At == first.At
 	follows := first.As != "" && st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0
-	return single(first) && single(st) && sameNode && follows && st.After == "" && st.Before == ""
+	hasOtherOrder := st.After != "" || st.Before != ""
+	return sameNode && follows && !hasOtherOrder
 }
 
 func (er *exportedRule) addLoss(condition, why string) {
@@ -133,8 +137,9 @@ func (er *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 		name, field := term.Name, ""
 		for _, id := range st.See {
 			from := captureSources(set.Signature(id), name)
-			if len(from) != 1 || from[0].Pattern() != "" || from[0].Text != "" ||
-				field != "" && field != from[0].Field {
+			isWholeField := len(from) == 1 && from[0].Pattern() == "" && from[0].Text == ""
+			isSameField := isWholeField && (field == "" || field == from[0].Field)
+			if !isSameField {
 				er.addLoss("the same "+name+" every time", "the value is not in the same field of every line")
 				field = ""
 				break
@@ -255,9 +260,10 @@ func groupIsNeverEmpty(pattern string) bool {
 		if re.Op == syntax.OpCapture {
 			holds = sure && !regexp.MustCompile("^(?:"+re.Sub[0].String()+")$").MatchString("")
 		}
-		sure = sure && (re.Op == syntax.OpConcat || re.Op == syntax.OpCapture || re.Op == syntax.OpPlus)
+		// Under any other operator, such as ? or |, a match can skip the group.
+		requiresOperands := re.Op == syntax.OpConcat || re.Op == syntax.OpCapture || re.Op == syntax.OpPlus
 		for _, sub := range re.Sub {
-			walk(sub, sure)
+			walk(sub, sure && requiresOperands)
 		}
 	}
 	walk(re, true)

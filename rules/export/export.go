@@ -182,8 +182,9 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 	for _, t := range selectRules(set, choose) {
 		lost, left := t.dropUnsupported(&e, lang)
 		weakened := set.Diagnosis(t.id) != nil && set.Diagnosis(t.id).ExportWeakened
+		mayWeaken := e.Weaken || weakened && !e.Skip // Skip overrides the rule's own export-weakened
 		switch {
-		case len(lost) == 0 || left && (e.Weaken || !e.Skip && weakened):
+		case len(lost) == 0, left && mayWeaken:
 			t.losses = lost
 			out = append(out, t)
 		case e.Weaken || e.Skip || weakened:
