@@ -197,8 +197,12 @@ func EstimateOffset(a, b *intake.Writer) (time.Duration, int) {
 	if zero*2 >= best || countPairsNear(connections, 0) > countPairsNear(connections, delta) { // prefer no correction
 		return 0, zero
 	}
+	if best < MinPairs {
+		return 0, 0
+	}
+	// Unless a connection confirms the offset, a member may merely have applied its entries late.
 	isConfirmed := countPairsNear(connections, delta) > 0
-	if best < MinPairs || !isConfirmed && (looksLikeCatchUp(pairs, delta) || mayBeSlowDisk(delta.Abs())) {
+	if !isConfirmed && (looksLikeCatchUp(pairs, delta) || mayBeSlowDisk(delta.Abs())) {
 		return 0, 0
 	}
 	return delta, best

@@ -35,7 +35,10 @@ func (log *Log) IsMeasured() bool { return log.Pairs+log.dialPairs > 0 }
 // IsSkewed reports whether the clock is off by more than two seconds. A time zone does not count, and neither does an
 // offset that only circuits and links support. A log without dates may count from its startup, so any offset is normal.
 func (log *Log) IsSkewed() bool {
-	return (log.Pairs > 0 || log.dialPairs == 0) && distanceFromTimeZone(log.Offset) > 2*time.Second && log.logsDates()
+	if hasOnlyDialPairs := log.Pairs == 0 && log.dialPairs > 0; hasOnlyDialPairs {
+		return false
+	}
+	return distanceFromTimeZone(log.Offset) > 2*time.Second && log.logsDates()
 }
 
 // Applied yields the applied Raft entries of one stream after another, each with its time on the common clock.

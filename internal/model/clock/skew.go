@@ -30,8 +30,9 @@ func (log *Log) findSkew(witnesses []*Log, entries map[*Log][]intake.Entry) Skew
 		}
 		s := lastSkew(pairs)
 		agrees := func(by time.Duration) bool { return (by - s.By).Abs() <= jumpTolerance }
-		isConfirmed := slices.ContainsFunc(found, func(earlier Skew) bool { return agrees(earlier.By) })
-		if s.By != 0 && (isConfirmed && !mayBeSlowDisk(s.By) || agrees(log.Offset)) {
+		hasSecondWitness := slices.ContainsFunc(found, func(earlier Skew) bool { return agrees(earlier.By) })
+		isConfirmed := agrees(log.Offset) || hasSecondWitness && !mayBeSlowDisk(s.By)
+		if s.By != 0 && isConfirmed {
 			return s
 		}
 		found = append(found, s)

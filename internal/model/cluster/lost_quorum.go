@@ -24,17 +24,13 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 		if !witness.HasLog || !witness.IsProven() || !witness.Leaderless {
 			continue
 		}
-		missing := generic.Filter(voters, func(st *Status) bool {
-			f := st.failureBy(witness)
-			isPartitioned := st.isSeveredFrom(witness)
-			isStarting := f != nil && st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
-				f.latest.LastAt.Sub(f.line.At) < raftlog.MaxListenDelay
-			return st.State.IsAway() || f != nil && (!isPartitioned || seesAll) && !isStarting
-		})
+		missing := generic.Filter(voters, func(st *Status) bool { return st.isMissedBy(witness, seesAll) })
 		isTooFew := len(missing) > 0 && len(voters)-len(missing) < Quorum(len(voters))
 		wait, _ := covering(witness.member.leaderless, s.At)
 		isHopeless := seesAll && wait.To.Sub(wait.From) >= minAbsence // no election takes that long
-		canElect = canElect || !isTooFew && !isHopeless && slices.Contains(voters, witness)
+		if !isTooFew && !isHopeless && slices.Contains(voters, witness) {
+			canElect = true
+		}
 		if isTooFew && (t == nil || len(missing) < len(t.Members)) {
 			t = &Trouble{Witness: witness, Members: missing}
 		}
@@ -53,6 +49,24 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	}
 	t.IsOneSided = s.mayHaveUnseenLeader()
 	return []*Trouble{t}
+}
+
+// isMissedBy reports whether witness cannot get the vote of st. seesAll is set if the logs show every member.
+func (st *Status) isMissedBy(witness *Status, seesAll bool) bool {
+	if st.State.IsAway() {
+		return true
+	}
+	f := st.failureBy(witness)
+	if f == nil {
+		return false
+	}
+	if st.isSeveredFrom(witness) && !seesAll {
+		return false
+	}
+	// A controller that has just started refuses connections until it listens.
+	isStarting := st.HasLog && st.IsProven() && raftlog.IsConnectionRefused(f.latest) &&
+		f.latest.LastAt.Sub(f.line.At) < raftlog.MaxListenDelay
+	return !isStarting
 }
 
 // mayHaveUnseenLeader reports whether the voters without a log may have a leader among themselves. Without a list, it
@@ -92,7 +106,8 @@ func findUnwitnessedLoss(s *Snapshot) []*Trouble {
 		return f.latest.LastAt.Sub(t.Witness.Since) >= minAbsence
 	})
 	staysDown := t.Witness.member.periods.At(t.Witness.Since.Add(maxColdStart)).AwaySince.Equal(t.Witness.AwaySince)
-	if !t.Witness.HasLog || !staysDown || t.Witness.State == diagnosis.MemberStopped && !isAwaited {
+	isOnPurpose := t.Witness.State == diagnosis.MemberStopped && !isAwaited
+	if !t.Witness.HasLog || !staysDown || isOnPurpose {
 		return nil
 	}
 	return []*Trouble{t}

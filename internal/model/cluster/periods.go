@@ -110,9 +110,14 @@ func (mb *member) lossAfter(lastLine, at time.Time) (lost *failure) {
 	}
 	for _, failures := range mb.failures {
 		i := latest(failures, at)
-		if i >= 0 && failures[i].isRefusal() && failures[i].followsExitAt(lastLine) &&
-			(lost == nil || failures[i].line.Seq < lost.line.Seq) {
-			lost = failures[i]
+		if i < 0 {
+			continue
+		}
+		f := failures[i]
+		suggestsExit := f.isRefusal() && f.followsExitAt(lastLine)
+		isEarliest := lost == nil || f.line.Seq < lost.line.Seq
+		if suggestsExit && isEarliest {
+			lost = f
 		}
 	}
 	return lost

@@ -118,6 +118,7 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 	seeking, isSeeking := covering(mb.leaderless, at)
 	write := mb.writeAfter(p.Process.From)
 	hasApplied := !write.IsZero() && !write.After(at)
+	loggedNoRoleSinceStart := own.Name == process.Starting && logged.complete
 	switch {
 	case isWaiting:
 		return process.Role{Name: process.Waiting, Basis: process.Logged, Since: wait.from, Line: wait.line}
@@ -138,7 +139,8 @@ func (r *roster) roleAt(mb *member, logged loggedRoles, p process.Period) proces
 		return process.Role{}
 	// Only a leader can make a member apply an entry, and that leader is not the member itself.
 	case own.Name == process.Candidate,
-		hasApplied && (r.areListedTogether(mb, leader.leader, at) || own.Name == process.Starting && logged.complete):
+		hasApplied && r.areListedTogether(mb, leader.leader, at),
+		hasApplied && loggedNoRoleSinceStart:
 		return process.Role{Name: process.Follower, Basis: process.Inferred, Term: own.Term}
 	case own.Name == process.Starting && !mb.isOutsider && !hasApplied &&
 		at.Sub(own.Since) < process.AssumeStartedAfter:

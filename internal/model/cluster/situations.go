@@ -96,11 +96,18 @@ func hasLeftOrReturned(s *Snapshot, t *Trouble) bool {
 // outlivesItsRemoval reports whether a removed member ran for as long as the logs go, or until the whole cluster
 // stopped.
 func outlivesItsRemoval(t *Trouble) bool {
+	if t.held < removedGrace {
+		return false
+	}
+	if !t.IsOver() {
+		return true
+	}
 	ranOn := func(st *Status) bool {
 		return !st.member.periods.At(t.Until.Add(event.Simultaneous)).State.IsDown()
 	}
 	withLogs := generic.Filter(t.Snapshot.Members, func(st *Status) bool { return st.HasLog })
-	return t.held >= removedGrace && (!t.IsOver() || len(withLogs) > 0 && !slices.ContainsFunc(withLogs, ranOn))
+	clusterStopped := len(withLogs) > 0 && !slices.ContainsFunc(withLogs, ranOn)
+	return clusterStopped
 }
 
 func findMoved(_ *Snapshot, open []*Status) []*Trouble {
@@ -153,10 +160,11 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 		return nil
 	}
 	running := generic.Filter(open, func(st *Status) bool { return st.IsProven() && st.MayVote() })
-	isSevered := func(a, b *Status) bool {
-		there, back := a.failureBy(b), b.failureBy(a)
-		return there != nil && there.isSilence() || back != nil && back.isSilence()
+	losesPackets := func(from, to *Status) bool {
+		f := to.failureBy(from)
+		return f != nil && f.isSilence()
 	}
+	isSevered := func(a, b *Status) bool { return losesPackets(a, b) || losesPackets(b, a) }
 	ends := generic.Filter(running, func(a *Status) bool {
 		return slices.ContainsFunc(running, func(b *Status) bool { return isSevered(a, b) })
 	})
@@ -222,8 +230,11 @@ func findAbsent(s *Snapshot, open []*Status) []*Trouble {
 		if !st.MayVote() && st.State == diagnosis.MemberSilent && !s.HasLeader() {
 			return false
 		}
+		if isCutOff {
+			return true
+		}
 		_, isMissed := covering(st.member.absences, s.At)
-		return st.State.IsAway() && st.State != diagnosis.MemberStalled && isMissed || isCutOff
+		return isMissed && st.State.IsAway() && st.State != diagnosis.MemberStalled
 	})
 	all := each(away, func(*Status) bool { return true })
 	for _, t := range all {

@@ -50,7 +50,10 @@ func (r *roster) isReplayed(l, previous Membership) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.members, func(mb *member) bool {
-		if mb.node == nil || mb != writer && !r.has(l, mb) && !r.has(previous, mb) {
+		if mb.node == nil {
+			return false
+		}
+		if isInCluster := mb == writer || r.has(l, mb) || r.has(previous, mb); !isInCluster {
 			return false
 		}
 		// A cluster that is rebuilt counts from 1 again. A writer that merely lost its data gets the old entries back.
@@ -98,7 +101,11 @@ func (r *roster) newestReplayed(replayed []Membership) (c configuration, found b
 func (r *roster) configurationBefore(first Membership, replayed []Membership) configuration {
 	var older Membership
 	for _, l := range replayed {
-		if l.index() < first.index() && (older.Match == nil || l.index() > older.index()) && differByOne(l, first) {
+		if l.index() >= first.index() {
+			continue
+		}
+		isLatest := older.Match == nil || l.index() > older.index()
+		if isLatest && differByOne(l, first) {
 			older = l
 		}
 	}

@@ -77,8 +77,12 @@ func (n *Node) neverFinishedStarting(l *process.Lifetime, before process.Period)
 	if l.Ended.State != diagnosis.MemberCrashed {
 		return false
 	}
+	if l.Failed || l.Loop != nil {
+		return true
+	}
+	// What remains is a controller that logged its crash before it completed its startup.
 	cameUp := slices.ContainsFunc(n.MatchesBetween(l.From, l.Ended.At), raftlog.ShowsStartupComplete)
-	return l.Failed || l.Loop != nil || n.HasController && !cameUp && l.Ended.Basis == process.Logged
+	return n.HasController && l.Ended.Basis == process.Logged && !cameUp
 }
 
 // LastPeriod returns the period in which the node logged its last line.

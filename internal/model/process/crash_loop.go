@@ -34,8 +34,10 @@ type CrashLoop struct {
 // Crashes returns how many crashes the lifetime stands for. Repeated lines are counted together, so that may be more
 // than one. A signal such as SIGQUIT is an operator's doing, and no crash.
 func (l *Lifetime) Crashes() int {
+	crashed := l.Exit == ExitPanic || l.Exit == ExitCrashed
+	endsAtExitLine := l.Ended.Basis == Logged && l.Ended.Line == l.End
 	switch {
-	case (l.Exit == ExitPanic || l.Exit == ExitCrashed) && l.Ended.Basis == Logged && l.Ended.Line == l.End:
+	case crashed && endsAtExitLine:
 		return l.End.Count
 	case l.Exit == ExitSilent && l.Ended.State == "": // many clients never log a shutdown, so only a short run counts
 		return generic.Btoi(l.StartLine() != nil && l.Ended.At.Sub(l.From) <= maxLoopWindow)

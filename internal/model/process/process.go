@@ -91,7 +91,8 @@ func Split(matches []*event.Match, hasController bool, runningAt time.Time) []*L
 			continue // the line belongs to a new process, and does not end the previous one
 		}
 		startup := IsStartup(m, hasController)
-		if run == nil || startup && run.isSupersededBy(m) || run.hasExitedBefore(m) {
+		isRestart := startup && run != nil && run.isSupersededBy(m)
+		if run == nil || isRestart || run.hasExitedBefore(m) {
 			if run != nil {
 				run.endBefore(m)
 			}

@@ -27,15 +27,13 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 			continue
 		}
 		k := processOf[m]
-		other := hadOpened && logContinuesWithoutExit(n, k) || i == len(n.Matches)-1 && f.previousProcessSurvived(n, k)
-		for _, o := range f.set.WithID(n.ID) {
-			twin := o != n && n.ID != ""
-			if twin && !other {
-				other = o.RanThroughout(m.At, m.At.Add(process.MaxStorageOpenDelay)) ||
-					n.EndsAtStartup() && showStorageOpened(o.Significant)
-			}
+		isLastLine := i == len(n.Matches)-1
+		previousKeptLogging := hadOpened && logContinuesWithoutExit(n, k)
+		previousRuns := previousKeptLogging || isLastLine && f.previousProcessSurvived(n, k)
+		if !previousRuns && !f.runsInOtherLog(n, m) {
+			continue
 		}
-		opened := !other
+		opened := false
 		ended := false
 	after:
 		for _, o := range n.Matches[i+1:] {
@@ -54,6 +52,25 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 			f.set.AddFact("start-stuck", n.Name, m.At, nodes.Fields("id", n.ID), m)
 		}
 	}
+}
+
+// runsInOtherLog reports whether another log with the ID of n shows a process that ran when n logged start.
+func (f *finder) runsInOtherLog(n *nodes.Node, start *event.Match) bool {
+	if n.ID == "" {
+		return false
+	}
+	for _, twin := range f.set.WithID(n.ID) {
+		if twin == n {
+			continue
+		}
+		if twin.RanThroughout(start.At, start.At.Add(process.MaxStorageOpenDelay)) {
+			return true
+		}
+		if n.EndsAtStartup() && showStorageOpened(twin.Significant) {
+			return true
+		}
+	}
+	return false
 }
 
 // logContinuesWithoutExit reports whether the log continues for more than MaxStorageOpenDelay past the start of the

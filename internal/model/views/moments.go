@@ -118,8 +118,7 @@ func foldMoments(in []*moment) []*moment {
 		joined := false
 		for i := len(out) - 1; i >= 0 && m.Time.Sub(out[i].Time.Time) < foldWindow; i-- {
 			o := out[i]
-			own := o.Node == m.Node || others[o][m.Node] ||
-				strings.Contains(o.Node, m.Node) && slices.Contains(strings.Split(o.Node, ", "), m.Node)
+			own := others[o][m.Node] || o.isOnNode(m.Node)
 			if o.What != m.What && own && !o.Time.Equal(m.Time.Time) {
 				break
 			}
@@ -151,4 +150,13 @@ func foldMoments(in []*moment) []*moment {
 		}
 	}
 	return out
+}
+
+// isOnNode reports whether m.Node is name, or a list such as "ctrl1, ctrl2" that has name in it.
+func (m *moment) isOnNode(name string) bool {
+	if m.Node == name {
+		return true
+	}
+	// The first test saves splitting most lists.
+	return strings.Contains(m.Node, name) && slices.Contains(strings.Split(m.Node, ", "), name)
 }

@@ -81,13 +81,20 @@ func (v *Views) runsRaft(n *nodes.Node) bool {
 // still vote.
 func voterStatus(s *cluster.Snapshot, node string) string {
 	member := s.Find(node)
-	isMember := slices.Contains(s.Members, member)
-	switch {
-	case isMember && member.Suffrage == diagnosis.Voter:
+	if member == nil {
+		return "unknown"
+	}
+	if !slices.Contains(s.Members, member) {
+		isUnlisted := s.Listed && member.ID != "" // without an ID, it could be any member of the list
+		if member.Removal != nil || isUnlisted {
+			return "no"
+		}
+		return "unknown"
+	}
+	switch member.Suffrage {
+	case diagnosis.Voter:
 		return "yes"
-	case isMember && member.Suffrage == diagnosis.NonVoter:
-		return "no"
-	case !isMember && member != nil && (member.Removal != nil || s.Listed && member.ID != ""):
+	case diagnosis.NonVoter:
 		return "no"
 	}
 	return "unknown"

@@ -201,7 +201,11 @@ func timePhrase(line *event.Match, t, now time.Time) string {
 
 // noteRemoval explains the state of a former member by its removal, unless the state has a better explanation.
 func noteRemoval(st *diagnosis.State, member *cluster.Status, at time.Time) {
-	if member == nil || member.Removal == nil || member.State.IsAway() || member.HasLog && st.Role != "follower" {
+	if member == nil || member.Removal == nil {
+		return
+	}
+	logsOtherRole := member.HasLog && st.Role != "follower"
+	if member.State.IsAway() || logsOtherRole {
 		return
 	}
 	st.Why = "removed from the cluster at " + timeSeenFrom(member.Removal.At, at)
