@@ -98,7 +98,7 @@ func (e *env) explainArguments(c *cobra.Command, set *rules.Set, args []string, 
 			return e.explainPositions(c.Context(), set, positions, paths, format)
 		case len(positions) > 0 && positions[0].String() == args[0] && looksLikePath(args[n-1]):
 			return fmt.Errorf("%s: no such file or directory", args[n-1])
-		case n == 1 && len(paths) > 0 && (isUnknownErrorID(args[0]) || catalog.Describe(set, args[0]) != nil):
+		case n == 1 && len(paths) > 0 && isFindingID(set, args[0]):
 			return e.explainFinding(c, set, args[0], paths, format)
 		}
 	}
@@ -108,6 +108,11 @@ func (e *env) explainArguments(c *cobra.Command, set *rules.Set, args []string, 
 		args = []string{strings.Join(args, " ")} // one line without quotes
 	}
 	return e.explainLines(c.Context(), set, strings.NewReader(strings.Join(args, "\n")+"\n"), format)
+}
+
+// isFindingID reports whether word is the ID of a rule or of an unknown error.
+func isFindingID(set *rules.Set, word string) bool {
+	return isUnknownErrorID(word) || catalog.Describe(set, word) != nil
 }
 
 // isUnknownErrorID reports whether id is that of a finding about an error without a rule.

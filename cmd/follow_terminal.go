@@ -39,9 +39,12 @@ func (s *followScreen) observe(r *diagnosis.Result) {
 
 func (s *followScreen) print(ev follow.Event) error {
 	isCovered := func(d *diagnosis.Diagnosis) bool {
+		if !d.Alarming() || d.Status == diagnosis.Resolved || d.Stale {
+			return true
+		}
+		// The summary of the backlog already shows its leading finding.
 		lead := summary.ForResult(s.result).Finding
-		return !d.Alarming() || d.Status == diagnosis.Resolved || d.Stale ||
-			lead != nil && lead.ID == cmp.Or(ev.Rule, d.ID) && lead.Subject == d.Subject
+		return lead != nil && lead.ID == cmp.Or(ev.Rule, d.ID) && lead.Subject == d.Subject
 	}
 	if s.isBacklog && isCovered(&ev.Diagnosis) {
 		return nil

@@ -124,7 +124,10 @@ func readNothing(r *diagnosis.Result) bool {
 	if r.Verdict != diagnosis.NotAssessable || len(r.Diagnoses)+len(r.Inconclusive) > 0 {
 		return false
 	}
-	wasUsed := func(s diagnosis.Source) bool { return s.Events > 0 || s.Evidence && s.Error == "" && s.Lines > 0 }
+	wasUsed := func(s diagnosis.Source) bool {
+		isReadableEvidence := s.Evidence && s.Error == "" && s.Lines > 0
+		return s.Events > 0 || isReadableEvidence
+	}
 	return r.Reason == diagnosis.EmptyRange || !slices.ContainsFunc(r.Sources, wasUsed)
 }
 

@@ -119,8 +119,12 @@ func isCommand(root *cobra.Command, word string) bool {
 
 // looksLikePath reports whether word names an existing file, or appears to be meant as a path.
 func looksLikePath(word string) bool {
-	_, err := os.Lstat(word)
-	return err == nil || word == "-" || !strings.ContainsAny(word, " \t\n") && strings.ContainsAny(word, "./*\\")
+	if _, err := os.Lstat(word); err == nil || word == "-" {
+		return true
+	}
+	// A pasted log line has dots and slashes too.
+	isPhrase := strings.ContainsAny(word, " \t\n")
+	return !isPhrase && strings.ContainsAny(word, "./*\\")
 }
 
 // commandSynonyms maps command names from other tools to the zlog command to suggest.

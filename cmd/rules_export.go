@@ -167,8 +167,10 @@ func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 		if f.alertsOnly && !justifiesAlert(set, r) {
 			continue
 		}
-		if (f.kind == "" || r.Kind == f.kind) && (f.category == "" || r.Category == f.category) &&
-			(f.severity == "" || string(r.Severity) == f.severity) {
+		fitsKind := f.kind == "" || r.Kind == f.kind
+		fitsCategory := f.category == "" || r.Category == f.category
+		fitsSeverity := f.severity == "" || string(r.Severity) == f.severity
+		if fitsKind && fitsCategory && fitsSeverity {
 			rows = append(rows, r)
 		}
 	}

@@ -44,5 +44,11 @@ func (n needle) index(s string) int {
 
 // hasPrefix is strings.HasPrefix, without a function call if the first byte decides.
 func hasPrefix(s, prefix string) bool {
-	return prefix == "" || s != "" && s[0] == prefix[0] && (len(prefix) == 1 || strings.HasPrefix(s, prefix))
+	if prefix == "" {
+		return true
+	}
+	if s == "" || s[0] != prefix[0] {
+		return false
+	}
+	return len(prefix) == 1 || strings.HasPrefix(s, prefix)
 }

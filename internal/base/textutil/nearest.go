@@ -17,7 +17,9 @@ func ClosestSpelling(word string, candidates iter.Seq[string]) string {
 		if max(len(word), len(c))-min(len(word), len(c)) > maxEdits {
 			continue // also bounds the cost of a very long word
 		}
-		if edits := levenshtein.ComputeDistance(word, c); edits < least || edits == least && best != "" && c < best {
+		edits := levenshtein.ComputeDistance(word, c)
+		winsTie := edits == least && best != "" && c < best
+		if edits < least || winsTie {
 			best, least = c, edits
 		}
 	}

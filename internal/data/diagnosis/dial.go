@@ -113,7 +113,10 @@ func (d *Diagnosis) Affects(service string) bool {
 func (r *Result) TracedIn(lead *Diagnosis, service string) *Diagnosis {
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
-		if d.Dial != nil && slices.Contains(d.Dial.Services, service) && (d == lead || d.IsExplainedBy(lead)) {
+		if d.Dial == nil || !slices.Contains(d.Dial.Services, service) {
+			continue
+		}
+		if isInIncident := d == lead || d.IsExplainedBy(lead); isInIncident {
 			return d
 		}
 	}

@@ -328,7 +328,11 @@ func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 	areListed := func(names []string) bool {
 		return !slices.ContainsFunc(names, func(n string) bool { return !nodes[n] })
 	}
-	if witnesses := l.witnesses(id, d); areListed(d.Nodes) || id != d.ID && len(witnesses) > 0 && areListed(witnesses) {
+	if areListed(d.Nodes) {
+		return true
+	}
+	// Under another ID, the baseline may list the nodes that logged the lines instead.
+	if witnesses := l.witnesses(id, d); id != d.ID && len(witnesses) > 0 && areListed(witnesses) {
 		return true
 	}
 	return !d.Last.IsZero() && d.Last.UnixMilli() <= l.end.UnixMilli() &&

@@ -155,8 +155,11 @@ func (d *Diagnosis) HasInferredPlace() bool { return d.Fault != "" && len(d.Plac
 
 // IsExplainedBy reports whether cause is the finding that d's ExplainedBy refers to.
 func (d *Diagnosis) IsExplainedBy(cause *Diagnosis) bool {
-	return d.ExplainedBy == cause.ID && d.Cluster == cause.Cluster &&
-		(d.Subject == cause.Subject || cause.Layer == "" && cause.Subject == "") // a failed check has neither
+	if d.ExplainedBy != cause.ID || d.Cluster != cause.Cluster {
+		return false
+	}
+	isFailedCheck := cause.Layer == "" && cause.Subject == ""
+	return d.Subject == cause.Subject || isFailedCheck
 }
 
 // FailingServices returns the services at which the incident that d leads began, or nil if it began at a node.
@@ -174,9 +177,14 @@ func (d *Diagnosis) FailingServices() []string {
 // Reaches reports whether d was, or may have been, present at or after a time. Critical damage that is logged once
 // lasts until the logs show its repair.
 func (d *Diagnosis) Reaches(since time.Time) bool {
-	return d.Status == Ongoing || d.Status == UnknownStatus && d.Severity == Critical && !d.Stale ||
-		d.Last.IsZero() || !d.Last.Before(since) ||
-		slices.ContainsFunc(d.Occurrences, func(o Occurrence) bool { return !o.End().Before(since) })
+	isUnrepairedDamage := d.Status == UnknownStatus && d.Severity == Critical && !d.Stale
+	if d.Status == Ongoing || isUnrepairedDamage {
+		return true
+	}
+	if d.Last.IsZero() || !d.Last.Before(since) {
+		return true
+	}
+	return slices.ContainsFunc(d.Occurrences, func(o Occurrence) bool { return !o.End().Before(since) })
 }
 
 // Incidents returns the finding that leads each incident, in report order. Consequences, transient events and

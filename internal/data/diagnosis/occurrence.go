@@ -79,7 +79,11 @@ type Window struct{ From, To time.Time }
 
 // Contains reports whether at is in w. An unknown time is in every window.
 func (w Window) Contains(at time.Time) bool {
-	return at.IsZero() || !at.Before(w.From) && (w.To.IsZero() || !at.After(w.To))
+	if at.IsZero() {
+		return true
+	}
+	isPastEnd := !w.To.IsZero() && at.After(w.To)
+	return !at.Before(w.From) && !isPastEnd
 }
 
 // windowSlack is how far outside an occurrence a line may be and still belong to it.

@@ -26,7 +26,10 @@ func (r *Result) severityOf(d *Diagnosis) Severity {
 		o := &r.Diagnoses[i]
 		sharesNode := len(d.Nodes) == 0 || len(o.Nodes) == 0 ||
 			slices.ContainsFunc(d.Nodes, func(n string) bool { return slices.Contains(o.Nodes, n) })
-		if o.ID == d.ID && sharesNode && (found == "" || o.Severity.Rank() > found.Rank()) {
+		if o.ID != d.ID || !sharesNode {
+			continue
+		}
+		if found == "" || o.Severity.Rank() > found.Rank() {
 			found = o.Severity
 		}
 	}

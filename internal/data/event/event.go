@@ -84,8 +84,12 @@ type Mark struct {
 // PassesExtraChecks reports whether line passes the mark's StartsValue and AlsoContains checks. line must be a JSON
 // record without a log collector's wrapper, and at is the offset of the mark in it.
 func (m *Mark) PassesExtraChecks(line []byte, at int) bool {
-	return (!m.StartsValue || at > 0 && line[at-1] == '"') &&
-		(m.AlsoContains == "" || bytes.Contains(line, []byte(m.AlsoContains)))
+	if m.StartsValue {
+		if followsQuote := at > 0 && line[at-1] == '"'; !followsQuote {
+			return false
+		}
+	}
+	return m.AlsoContains == "" || bytes.Contains(line, []byte(m.AlsoContains))
 }
 
 // WarningLevelMarkID is the ID of a Mark that indicates only that the record's level may be warning or higher.

@@ -18,8 +18,12 @@ func tagOf(hash uint64) uint32 { return uint32(hash >> 19) }
 
 // IsNew reports whether a kind is not remembered, and its site has room for another.
 func (r *RecentKinds) IsNew(kind, site uint64) bool {
+	if r.kinds[kind>>51] == tagOf(kind) {
+		return false
+	}
 	s := &r.sites[site>>54]
-	return r.kinds[kind>>51] != tagOf(kind) && (site == 0 || s.tag != tagOf(site) || s.kinds < maxKindsPerSite)
+	isSiteFull := site != 0 && s.tag == tagOf(site) && s.kinds >= maxKindsPerSite
+	return !isSiteFull
 }
 
 // Add remembers a kind if it is new, and reports whether it was.

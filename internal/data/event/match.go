@@ -168,7 +168,13 @@ func (m *Match) Coincides(o *Match) bool {
 
 // Follows reports whether m was logged directly after an earlier line of the same log.
 func (m *Match) Follows(earlier *Match) bool {
-	return m.isJustAfter(earlier) && (m.At.IsZero() || earlier.At.IsZero() || m.Time.Sub(earlier.Time) <= Simultaneous)
+	if !m.isJustAfter(earlier) {
+		return false
+	}
+	if m.At.IsZero() || earlier.At.IsZero() {
+		return true // without times, the order of the lines decides
+	}
+	return m.Time.Sub(earlier.Time) <= Simultaneous
 }
 
 // isJustAfter reports whether m is among the Adjacent lines after earlier, in the same file or the next one of its log.

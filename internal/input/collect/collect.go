@@ -112,10 +112,11 @@ func (o *Options) Validate() error {
 			return fmt.Errorf("--namespace %q: not a valid namespace", namespace)
 		}
 	}
+	hasKubeOptions := len(o.Namespaces) > 0 || o.AllNamespaces || o.Context != ""
 	switch {
 	case strings.ContainsFunc(o.Context, unicode.IsControl): // kubeconfig allows any name, and no shell sees it
 		return fmt.Errorf("--context %q: not a valid context name", o.Context)
-	case !o.Kube && (len(o.Namespaces) > 0 || o.AllNamespaces || o.Context != ""):
+	case hasKubeOptions && !o.Kube:
 		return errors.New("--namespace, --all-namespaces and --context require --kube")
 	case o.AllNamespaces && len(o.Namespaces) > 0:
 		return errors.New("use either --namespace or --all-namespaces")

@@ -148,7 +148,11 @@ func (in *instance) readFile(ctx context.Context, name string, reader ...string)
 	if in.exec != nil {
 		cmd := in.exec(append(reader, name)...)
 		data, err := in.output(ctx, cmd, evidence.KindConfig.MaxBytes())
-		if in.copyFile == nil || err == nil && in.plan == nil || isMissingFile(err) && !isNotInstalled(err) {
+		// A plan runs nothing, and must list the command that copies the file too.
+		wasRead := err == nil && in.plan == nil
+		// "No such file" may be about the reader instead, in an image without cat.
+		isAbsent := isMissingFile(err) && !isNotInstalled(err)
+		if wasRead || isAbsent || in.copyFile == nil {
 			return data, cmd, err
 		}
 		execErr = err

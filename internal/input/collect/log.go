@@ -52,8 +52,10 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (logConten
 			err = nil
 		}
 	}
+	isEmpty := data == nil || data.Size() == 0 || isEmptyJournal(data)
 	// After a failure, one line of merged output is the error message.
-	if data == nil || data.Size() == 0 || isEmptyJournal(data) || err != nil && cmd.mergeStderr && lines <= 1 {
+	isOnlyError := err != nil && cmd.mergeStderr && lines <= 1
+	if isEmpty || isOnlyError {
 		return logContent{}, err
 	}
 	head, _ := io.ReadAll(io.NewSectionReader(data, 0, inspectedBytes))

@@ -106,10 +106,15 @@ func (p *pod) helpers(main *podContainer) []podContainer {
 	var helpers []podContainer
 	started := p.status(main.Name).hasRun()
 	for i, c := range slices.Concat(p.Spec.InitContainers, p.Spec.Containers) {
-		_, ours := imageName(c.Image)
+		if c.Name == main.Name || !isValidObjectName(c.Name) {
+			continue
+		}
+		_, isOpenZiti := imageName(c.Image)
+		isInit := i < len(p.Spec.InitContainers)
 		exit := p.status(c.Name).State.Terminated
-		blocks := i < len(p.Spec.InitContainers) && !started && (exit == nil || exit.ExitCode != 0)
-		if c.Name != main.Name && isValidObjectName(c.Name) && (ours || c.Image == main.Image || blocks) {
+		succeeded := exit != nil && exit.ExitCode == 0
+		blocksMain := isInit && !succeeded && !started
+		if isOpenZiti || c.Image == main.Image || blocksMain {
 			helpers = append(helpers, c)
 		}
 	}

@@ -91,15 +91,21 @@ func (c *collector) containerStatusLines(p *pod, s containerStatus) []statusLine
 func isRelevantEvent(e *podEvent, p *pod, containers []string) bool {
 	object := e.InvolvedObject
 	concerns := func(name string) bool { return strings.HasSuffix(object.FieldPath, "{"+name+"}") }
-	if object.UID != "" && object.UID != p.Metadata.UID || // a StatefulSet reuses the names of its pods
-		object.FieldPath != "" && !slices.ContainsFunc(containers, concerns) {
+	isOtherPod := object.UID != "" && object.UID != p.Metadata.UID // a StatefulSet reuses the names of its pods
+	isOtherContainer := object.FieldPath != "" && !slices.ContainsFunc(containers, concerns)
+	if isOtherPod || isOtherContainer {
 		return false
 	}
 	if e.Reason == "Killing" {
 		return strings.Contains(e.Message, "probe")
 	}
+	if e.Type != "Warning" {
+		return false
+	}
 	ready := p.condition("Ready")
+	if ready.Status != "True" {
+		return true
+	}
 	// One failed probe is no failure of a pod that stayed ready.
-	return e.Type == "Warning" &&
-		(ready.Status != "True" || e.Reason != "Unhealthy" && e.time().After(ready.LastTransitionTime))
+	return e.Reason != "Unhealthy" && e.time().After(ready.LastTransitionTime)
 }

@@ -38,8 +38,9 @@ func (h *host) collectUnits(ctx context.Context) (found bool) {
 				h.recordFailedCommand(ctx, in.dir, "the configuration", err, false)
 			}
 		}
-		if !log.records && !h.findLogFile(ctx, in, unit, named[unit]) &&
-			(journalErr == nil || isNotInstalled(journalErr)) {
+		hasLog := log.records || h.findLogFile(ctx, in, unit, named[unit])
+		journalFailed := journalErr != nil && !isNotInstalled(journalErr) // reported below, once for all units
+		if !hasLog && !journalFailed {
 			exists = h.reportUnitWithoutLog(ctx, in, unit, exists, named[unit] != "")
 		}
 		found = found || exists

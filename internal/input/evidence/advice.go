@@ -123,8 +123,12 @@ func (s *Set) addAdvice(p part) error {
 		rows = append(rows, row)
 	})
 	c := p.command
+	isCommandKnown := c.entity == adviceEntity
+	isUnfiltered := isCommandKnown && c.scope == scopeAll && !c.piped
+	asksForPair := c.service != "" && c.identity != ""
+	asksForAll := isCommandKnown && c.service == "" && c.identity == ""
 	// The advisor lists the services of one identity after another, or the reverse, and does not mark its end.
-	showsGroups := c.entity == adviceEntity && c.scope == scopeAll && !c.piped && (c.service == "" || c.identity == "")
+	showsGroups := isUnfiltered && !asksForPair
 	group := func(row Advice) listing {
 		l := listing{Of: adviceEntity}
 		if c.byIdentity {
@@ -135,9 +139,8 @@ func (s *Set) addAdvice(p part) error {
 		return l
 	}
 	for i, row := range rows {
-		row.Alone = len(rows) == 1 && row.Identity != defaultAdmin &&
-			(c.entity != adviceEntity || c.service+c.identity != "")
-		row.Asked = c.entity == adviceEntity && c.identity != ""
+		row.Alone = len(rows) == 1 && row.Identity != defaultAdmin && !asksForAll
+		row.Asked = isCommandKnown && c.identity != ""
 		s.mergeAdvice(row)
 		l := group(row)
 		endsGroup := c.finished
@@ -149,7 +152,7 @@ func (s *Set) addAdvice(p part) error {
 			s.addComplete(p, l)
 		}
 	}
-	if showsGroups && c.finished && c.service+c.identity == "" && len(rows) > 0 {
+	if showsGroups && c.finished && asksForAll && len(rows) > 0 {
 		s.addComplete(p, listing{Position: p.Position, Of: adviceEntity})
 	}
 	return nil
@@ -161,8 +164,11 @@ func adviceKey(identity, service string) string { return identity + "\x00" + ser
 // row without an error does.
 func (s *Set) mergeAdvice(row Advice) {
 	key := adviceKey(row.Identity, row.Service)
-	if known, ok := s.advice.get(key); ok && (known.Source == row.Source || !known.isOkay() && row.isOkay()) {
-		*known = row
+	if known, ok := s.advice.get(key); ok {
+		clearsError := !known.isOkay() && row.isOkay()
+		if known.Source == row.Source || clearsError {
+			*known = row
+		}
 	}
 	s.advice.add(key, row)
 }

@@ -174,8 +174,9 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 // RanAnyCheck reports whether any check ran. Those on lists and clients have an outcome only if they fail.
 func (r *Report) RanAnyCheck() bool {
 	s := r.State
-	routersWork := s.whole(routerEntity) != nil && s.AnyRouterOnline().Truth == logic.Yes &&
-		(len(r.offlineRouters()) == 0 || len(s.ofService) > 0)
+	hasOnlineRouter := s.whole(routerEntity) != nil && s.AnyRouterOnline().Truth == logic.Yes
+	// Only a list of terminators shows whether an offline router matters.
+	routersWork := hasOnlineRouter && (len(r.offlineRouters()) == 0 || len(s.ofService) > 0)
 	linksWork := s.whole(linkEntity) != nil && len(s.links) > 0
 	return routersWork || linksWork || s.whole(validationEntity) != nil || len(r.clients)+len(r.set.clients) > 0 ||
 		len(r.Outcomes) > 0

@@ -45,11 +45,14 @@ func (r *Report) rowsToCheck() []*Advice {
 	var first, rest []*Advice
 	for i := range r.set.advice.Rows {
 		row := &r.set.advice.Rows[i]
-		worksForOthers := (!row.Dial || dialed[row.Service]) && (!row.Bind || hosted[row.Service])
+		failsForAllClients := row.Dial && !dialed[row.Service]
+		failsForAllHosts := row.Bind && !hosted[row.Service]
+		worksForOthers := !failsForAllClients && !failsForAllHosts
+		mayBeUnused := worksForOthers || row.Identity == defaultAdmin
 		switch {
 		case row.isPair() && !row.serviceHasRouter():
 			first = append(first, row)
-		case row.hasAccess() && !row.isOkay() && (worksForOthers || row.Identity == defaultAdmin) && !r.isNamed(row):
+		case row.hasAccess() && !row.isOkay() && mayBeUnused && !r.isNamed(row):
 			r.skip(row.Source, IdentityMayBeUnused, row.Identity)
 		default:
 			rest = append(rest, row)
@@ -60,8 +63,11 @@ func (r *Report) rowsToCheck() []*Advice {
 
 // isNamed reports whether the user or a log names the identity of a row.
 func (r *Report) isNamed(row *Advice) bool {
+	if isNamedByUser := row.Alone || row.Asked; isNamedByUser {
+		return true
+	}
 	inv := r.logs.Inventory
-	return row.Alone || row.Asked || inv != nil && inv.Find(inventory.Tunneler, row.Identity) != nil
+	return inv != nil && inv.Find(inventory.Tunneler, row.Identity) != nil
 }
 
 // checkRow returns the results of the checks that a row decides.

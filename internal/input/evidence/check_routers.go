@@ -117,6 +117,8 @@ func (r *Report) skipIncompleteLists() {
 	terminators, routers := s.firstListing(terminatorEntity), s.firstListing(routerEntity)
 	someTerminators, someRouters := s.partialListing(terminatorEntity), s.partialListing(routerEntity)
 	offline := slices.IndexFunc(s.routers.Rows, func(router Router) bool { return !router.Online })
+	mayHaveOfflineRouter := offline >= 0 || someRouters != nil
+	mayNeedUnlistedTerminator := mayHaveOfflineRouter || len(s.terminators.Rows) == 0
 	switch {
 	case s.hasEmptyList && (routers == nil || terminators == nil): // it may be the missing one
 	case r.Failure(AllRoutersOffline) != nil:
@@ -124,7 +126,7 @@ func (r *Report) skipIncompleteLists() {
 		r.skip(s.terminators.Rows[0].Source, RoutersMissing)
 	case terminators == nil && offline >= 0:
 		r.skip(s.routers.Rows[offline].Source, TerminatorsMissing, r.offlineRouters()...)
-	case someTerminators != nil && (offline >= 0 || someRouters != nil || len(s.terminators.Rows) == 0):
+	case someTerminators != nil && mayNeedUnlistedTerminator:
 		r.skip(someTerminators.Source, ListIncomplete)
 	}
 	if someLinks := s.partialListing(linkEntity); someLinks != nil {

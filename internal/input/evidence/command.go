@@ -131,7 +131,9 @@ func (c *command) readArguments(args []string) {
 	}
 	filter = strings.TrimSpace(pagingClause().ReplaceAllString(filter, ""))
 	service := serviceFilter().FindStringSubmatch(filter)
-	if service != nil && c.entity == terminatorEntity && (service[2] == "" || service[2] == service[1]) {
+	// A filter may name the same service twice: service.name="web" or service.id="web"
+	selectsOneService := service != nil && (service[2] == "" || service[2] == service[1])
+	if c.entity == terminatorEntity && selectsOneService {
 		c.service = service[1]
 	} else if filter != "" && filter != "true" && c.scope == scopeAll {
 		c.scope = scopeFiltered
@@ -139,7 +141,8 @@ func (c *command) readArguments(args []string) {
 }
 
 func unquoteWord(word string) string {
-	if last := len(word) - 1; last > 0 && word[0] == word[last] && (word[0] == '\'' || word[0] == '"') {
+	startsWithQuote := strings.HasPrefix(word, `'`) || strings.HasPrefix(word, `"`)
+	if last := len(word) - 1; startsWithQuote && last > 0 && word[last] == word[0] {
 		word = word[1:last]
 	}
 	return strings.ReplaceAll(word, `\"`, `"`)

@@ -33,7 +33,12 @@ func newJSONValue(head []byte) jsonValue {
 		}
 	} else if first := jsonFirstKey().FindSubmatch(head[:min(len(head), 256)]); first != nil {
 		v.key, v.value = string(first[1]), string(first[2])
-		v.isList = v.key == "data" && v.value[0] == '[' || v.key == "meta" && v.has(`"data"`)
+		switch v.key {
+		case "data": // {"data": [...], "meta": {...}}
+			v.isList = v.value[0] == '['
+		case "meta": // {"meta": {...}, "data": [...]}
+			v.isList = v.has(`"data"`)
+		}
 	}
 	return v
 }
@@ -61,26 +66,49 @@ func hasSchema(schema string) func(jsonValue) bool {
 }
 
 func isIdentityFile(v jsonValue) bool {
-	return v.key == "ztAPI" || v.key == "ztAPIs" || v.key == "edgeIdentities" ||
-		v.key == "id" && v.value == "{" && v.has("PRIVATE KEY")
+	switch v.key {
+	case "ztAPI", "ztAPIs", "edgeIdentities":
+		return true
+	case "id": // too common a key to decide alone
+		return v.value == "{" && v.has("PRIVATE KEY")
+	}
+	return false
 }
 
 func isMemberList(v jsonValue) bool {
 	if v.hasNoRows() {
 		return len(bytes.Join(bytes.Fields(v.head), nil)) == len(`{"data":[]}`)
 	}
-	return v.hasFields("voter", "address") || v.isList && (v.has(`"voter"`) || v.hasFields("address", "leader"))
+	if v.hasFields("voter", "address") {
+		return true
+	}
+	if !v.isList {
+		return false
+	}
+	return v.has(`"voter"`) || v.hasFields("address", "leader")
 }
 
 func isTerminatorList(v jsonValue) bool {
-	return v.hasFields("routerId", "serviceId", "binding") && !v.hasNoRows() ||
-		v.isList && v.has(`"./terminators/`) && !v.has(`"./circuits/`)
+	if v.hasFields("routerId", "serviceId", "binding") && !v.hasNoRows() {
+		return true
+	}
+	// A list of circuits has links to terminators too.
+	return v.isList && v.has(`"./terminators/`) && !v.has(`"./circuits/`)
 }
 
 func isRouterList(v jsonValue) bool {
-	return !v.hasNoRows() && (v.hasFields("isOnline") || v.hasFields("connected", "noTraversal") ||
-		v.isList && v.has(`"./edge-routers/`) ||
-		strings.HasPrefix(v.row.Get("_links.self.href").Str, "./edge-routers/"))
+	switch {
+	case v.hasNoRows():
+		return false
+	case v.hasFields("isOnline"): // ziti edge list edge-routers
+		return true
+	case v.hasFields("connected", "noTraversal"): // ziti fabric list routers
+		return true
+	case v.isList:
+		return v.has(`"./edge-routers/`)
+	default: // a bare array of rows
+		return strings.HasPrefix(v.row.Get("_links.self.href").Str, "./edge-routers/")
+	}
 }
 
 func isLinkList(v jsonValue) bool { return !v.hasNoRows() && v.hasFields("sourceRouter", "destRouter") }
@@ -98,6 +126,8 @@ func isEmptyList(v jsonValue) bool {
 }
 
 func isOtherList(v jsonValue) bool {
-	return v.row.Get("_links.self.href").Exists() ||
-		v.isList && (v.has(`"_links"`) || v.hasFields("totalCount", "pagination", "name"))
+	if v.isList {
+		return v.has(`"_links"`) || v.hasFields("totalCount", "pagination", "name")
+	}
+	return v.row.Get("_links.self.href").Exists() // a bare array of rows
 }

@@ -19,7 +19,9 @@ func (h *RowHider) Hides(line []byte, isRecord func([]byte) bool) bool {
 
 // followOutput reports whether a line is below the header of a table, or among the policy advisor's rows.
 func (h *RowHider) followOutput(line []byte, isRecord func([]byte) bool) bool {
-	if !h.inTable && !h.inAdvice && (len(line) == 0 || line[0] == '{' || line[0] == '[') {
+	inOutput := h.inTable || h.inAdvice
+	mayStartOutput := len(line) > 0 && line[0] != '{' && line[0] != '[' // most log records start with one of these
+	if !inOutput && !mayStartOutput {
 		return false
 	}
 	hasPrefix := func(prefix string) bool { return bytes.HasPrefix(line, []byte(prefix)) }
@@ -31,7 +33,7 @@ func (h *RowHider) followOutput(line []byte, isRecord func([]byte) bool) bool {
 	case isStatus && bytes.Contains(line, []byte(") -> ")),
 		len(line) < maxCommandBytes && bytes.Contains(line, []byte("policy-advisor")) && !isRecord(line):
 		h.inAdvice = true
-	case (h.inTable || h.inAdvice) && (hasPrefix("results: ") || isRecord(line)):
+	case inOutput && (hasPrefix("results: ") || isRecord(line)): // the output is over
 		*h = RowHider{}
 	}
 	return h.inTable || h.inAdvice && isStatus

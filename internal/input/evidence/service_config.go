@@ -58,8 +58,14 @@ var serviceConfigKeys = []string{
 
 // isServiceConfig accepts "ziti edge list [service] configs -j" and "ziti edge show config", with or without -j.
 func isServiceConfig(v jsonValue) bool {
-	return v.hasFields("configTypeId") || v.key == "data" && v.has(`"configTypeId"`) ||
-		slices.Contains(serviceConfigKeys, v.key) && typeOfConfig(gjson.ParseBytes(v.head)) != ""
+	if v.hasFields("configTypeId") { // a list of configs
+		return true
+	}
+	if v.key == "data" && v.has(`"configTypeId"`) { // one config in the API's envelope
+		return true
+	}
+	// Without -j, "show config" prints only the config's data.
+	return slices.Contains(serviceConfigKeys, v.key) && typeOfConfig(gjson.ParseBytes(v.head)) != ""
 }
 
 // typeOfConfig tells the type of a config from its keys, or returns "".

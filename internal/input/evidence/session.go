@@ -76,6 +76,9 @@ func (s *splitter) addPrinted(p part) {
 
 // IsCLIOutput reports whether a line shows that a log has a list or the policy advisor's rows in it.
 func IsCLIOutput(line []byte) bool {
-	return bytes.HasPrefix(line, []byte("results: ")) && resultsLine().Match(line) ||
-		bytes.Contains(line, []byte(") Common Routers: (")) || isValidationRow(line)
+	if endsList := bytes.HasPrefix(line, []byte("results: ")) && resultsLine().Match(line); endsList {
+		return true
+	}
+	isAdvice := bytes.Contains(line, []byte(") Common Routers: ("))
+	return isAdvice || isValidationRow(line)
 }

@@ -107,7 +107,11 @@ func isRule(line string) bool {
 // readHeader reads the top border, if there is one, and the header. It returns nil if there is no header.
 func (r *tableReader) readHeader() []string {
 	first := bytes.TrimLeft(r.lines[0], " ")
-	if len(first) == 0 || first[0] < 0x80 && first[0] != '+' && first[0] != '|' {
+	if len(first) == 0 {
+		return nil
+	}
+	// A table is drawn with + and |, or with box-drawing characters, which are not ASCII.
+	if mayBeBorder := first[0] == '+' || first[0] == '|' || first[0] >= 0x80; !mayBeBorder {
 		return nil
 	}
 	line, _ := r.peek()

@@ -78,7 +78,9 @@ func (s *Set) addValidations(p part) error {
 	}
 	c := p.command
 	l := listing{Position: p.Position, Of: validationEntity, Complete: len(run.rows) == run.total}
-	if c.entity == validationEntity && c.scope == scopeAll && (l.Complete || c.finished && !c.piped) {
+	validatesAll := c.entity == validationEntity && c.scope == scopeAll
+	hasWholeOutput := l.Complete || c.finished && !c.piped
+	if validatesAll && hasWholeOutput {
 		s.addComplete(p, l)
 	} else {
 		s.listings.add(fmt.Sprint(l.Of, l.Position), l)

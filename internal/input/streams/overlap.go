@@ -164,7 +164,10 @@ func mirroredBy(c *candidate, all []*candidate) *candidate {
 
 // compare records that c shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
 func (o *Overlaps) compare(c, kept *candidate, matching int, stride int64) {
-	if c.Host != kept.Host && c.Source == kept.Source || c.Fingerprint.Coarse && c.namesOtherHostThan(kept) {
+	if c.Source == kept.Source && c.Host != kept.Host {
+		return // the source itself tells the two hosts apart
+	}
+	if c.Fingerprint.Coarse && c.namesOtherHostThan(kept) {
 		return
 	}
 	if c.Device.Name != "" && kept.Device.Name != "" && c.Device.Key != kept.Device.Key {

@@ -53,8 +53,12 @@ type Appearance struct {
 
 // Add notes an event. Nothing of the event is kept.
 func (s *Survey) Add(e *event.Event) {
+	if e.Time.IsZero() || len(e.Text) > maxRecordBytes {
+		return
+	}
 	mayBeProblem := e.Level >= event.LevelWarning || e.Loose
-	if e.Time.IsZero() || len(e.Text) > maxRecordBytes || e.Novel == 0 && (!mayBeProblem || !s.hasNovelError(e)) {
+	isNovel := e.Novel != 0 || mayBeProblem && s.hasNovelError(e)
+	if !isNovel {
 		return
 	}
 	l := s.logOf(e)

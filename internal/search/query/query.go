@@ -293,7 +293,13 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 		if b < a {
 			to = to.Add(24 * time.Hour)
 		}
-		return !h.e.Time.Before(from) && (h.e.Time.Before(to) || ranged && h.e.Time.Equal(to))
+		if h.e.Time.Before(from) {
+			return false
+		}
+		if ranged { // 20:00-20:05 includes 20:05:00
+			return !h.e.Time.After(to)
+		}
+		return h.e.Time.Before(to)
 	}}, true
 }
 

@@ -103,10 +103,11 @@ func endsWithEscape(text []byte) bool {
 
 // continuesName reports whether a name goes on at line[i], in the direction of step.
 func continuesName(line []byte, i, step int) bool {
-	if i >= 0 && i < len(line) && (line[i] == '-' || line[i] == '_') {
+	inLine := func(i int) bool { return i >= 0 && i < len(line) }
+	if inLine(i) && (line[i] == '-' || line[i] == '_') { // router-1 goes on in router-1-east
 		i += step
 	}
-	if i < 0 || i >= len(line) {
+	if !inLine(i) {
 		return false
 	}
 	letter := line[i] | 0x20

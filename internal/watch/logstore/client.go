@@ -19,6 +19,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode"
 
 	"github.com/tidwall/gjson"
 
@@ -179,9 +180,7 @@ var storageNodeDown = regexp.MustCompile(`connection refused|unexpected status c
 func isRetryable(err error) bool {
 	var r *statusError
 	if errors.As(err, &r) {
-		return r.status == http.StatusTooManyRequests || r.status == http.StatusRequestTimeout ||
-			r.status >= 500 && r.status != http.StatusNotImplemented && !r.exceedsBucketLimit() ||
-			r.status == http.StatusBadRequest && storageNodeDown.MatchString(r.text)
+		return r.isRetryable()
 	}
 	var cert *tls.CertificateVerificationError
 	var unknown x509.UnknownAuthorityError
@@ -201,6 +200,19 @@ func isRetryable(err error) bool {
 	}
 	var ne net.Error
 	return errors.As(err, &ne) || errors.Is(err, io.EOF)
+}
+
+// isRetryable reports whether the store may answer the same request differently later.
+func (e *statusError) isRetryable() bool {
+	switch e.status {
+	case http.StatusTooManyRequests, http.StatusRequestTimeout:
+		return true
+	case http.StatusBadRequest:
+		return storageNodeDown.MatchString(e.text)
+	case http.StatusNotImplemented:
+		return false
+	}
+	return e.status >= 500 && !e.exceedsBucketLimit()
 }
 
 // isDialError reports whether err is a failure to connect to the server.
@@ -246,8 +258,10 @@ func (c *client) do(ctx context.Context, q request, read func(io.Reader) error) 
 			return c.wrapError(err)
 		}
 		wait := c.retryDelay(try, err)
-		if c.opt.Now().Add(wait).After(end) || isDialError(err) && try+1 >= maxDialAttempts ||
-			shouldSplit(err) && try+1 >= maxSlowAttempts {
+		isOutOfTime := c.opt.Now().Add(wait).After(end)
+		staysUnreachable := isDialError(err) && try+1 >= maxDialAttempts
+		staysTooSlow := shouldSplit(err) && try+1 >= maxSlowAttempts
+		if isOutOfTime || staysUnreachable || staysTooSlow {
 			return fmt.Errorf("%w (gave up after %d attempts)", c.wrapError(err), try+1)
 		}
 		if err := c.opt.Sleep(ctx, wait); err != nil {
@@ -382,7 +396,7 @@ func rootCause(outer gjson.Result) gjson.Result {
 // sanitize makes a server's message safe to display: one line of about 300 bytes at most, without control characters.
 func sanitize(s string) string {
 	s = strings.Map(func(r rune) rune {
-		if r < ' ' || r >= 0x7f && r < 0xa0 || r == 0xfffd {
+		if unicode.IsControl(r) || r == unicode.ReplacementChar {
 			return ' '
 		}
 		return r

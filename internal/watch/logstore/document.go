@@ -117,8 +117,11 @@ func originalLine(fields []field, labels []string, at string) string {
 		first, msg = "msg", v.Str
 	}
 	return encodeRecord(slices.DeleteFunc(fields, func(f field) bool {
-		return f.key == first || originalFieldNames[f.key] == "" && isShipperField(f.key) ||
-			slices.Contains(labels, f.key)
+		if f.key == first { // it is written as the message
+			return true
+		}
+		addedByShipper := originalFieldNames[f.key] == "" && isShipperField(f.key)
+		return addedByShipper || slices.Contains(labels, f.key)
 	}), msg, at)
 }
 

@@ -112,11 +112,12 @@ func ParseURL(raw string) (*url.URL, string, error) {
 		return nil, "", errors.New("invalid store URL; expected a URL such as victorialogs+http://host:9428")
 	}
 	kind, scheme, _ := strings.Cut(u.Scheme, "+")
+	isHTTP := scheme == "http" || scheme == "https"
 	switch {
 	case u.User != nil:
 		return nil, "", fmt.Errorf("%s://…@%s: other users can see credentials in a URL; see zlog help stores",
 			u.Scheme, u.Host)
-	case !slices.Contains(Kinds, kind) || scheme != "http" && scheme != "https" || u.Host == "":
+	case !slices.Contains(Kinds, kind) || !isHTTP || u.Host == "":
 		return nil, "", fmt.Errorf("%s: invalid store URL; expected KIND+http(s)://HOST:PORT, where KIND is one of %s",
 			raw, strings.Join(Kinds, ", "))
 	case u.RawQuery != "" || u.Fragment != "":
