@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
 	"zlog/rules/ruletest"
@@ -20,7 +21,7 @@ func loadRelease(t *testing.T, release string, user []rules.File) *rules.Set {
 	for i := range files {
 		files[i].Builtin = true
 	}
-	set, err := rules.Load(slices.Concat(files, user), builtin.Facts)
+	set, err := rules.Load(slices.Concat(files, user), evidence.CheckNames)
 	must(t, err)
 	return set
 }

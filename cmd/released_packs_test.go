@@ -14,6 +14,7 @@ import (
 	"zlog/internal/base/testscope"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/input/evidence"
 	"zlog/internal/input/record"
 	"zlog/internal/pipeline/builtin"
 	"zlog/rules"
@@ -103,7 +104,7 @@ func TestReleased_SplitRulesNameTheirOrigin(t *testing.T) {
 			for i := range files {
 				files[i].Builtin = strings.Count(files[len(files)-1].Name, "/") > 2 // flat packs overrode their own rules
 			}
-			released, err := rules.Load(files, builtin.Facts)
+			released, err := rules.Load(files, evidence.CheckNames)
 			must(t, err)
 			lines := slices.Concat(exampleLines(t, released), exampleLines(t, current))
 			slices.Sort(lines)

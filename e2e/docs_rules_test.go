@@ -10,8 +10,7 @@ import (
 	"testing"
 
 	"zlog/internal/data/diagnosis"
-	"zlog/internal/model/dial"
-	"zlog/internal/model/history"
+	"zlog/internal/data/event/fact"
 	"zlog/rules/export"
 )
 
@@ -96,30 +95,45 @@ func TestRuleDocs_ReferenceExamples(t *testing.T) {
 	}
 }
 
-func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
+func TestRuleDocs_ReferenceListsEffects(t *testing.T) {
 	t.Parallel()
-	compare := func(page, heading, pattern string, want []string) {
-		_, section, _ := strings.Cut(readText(t, page), "# "+heading+"\n")
-		section, _, _ = strings.Cut(section, "\n#")
-		_, table, _ := strings.Cut(section, "\n|")
-		var got []string
-		for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(table, -1) {
-			got = append(got, m[1])
-		}
-		slices.Sort(got)
-		slices.Sort(want)
-		if want = slices.Compact(want); !slices.Equal(got, want) {
-			t.Errorf("%s:\n got %v\nwant %v", heading, got, want)
-		}
+	_, section, _ := strings.Cut(readText(t, "docs/design/pack.md"), "# Effects\n")
+	section, _, _ = strings.Cut(section, "\n#")
+	_, table, _ := strings.Cut(section, "\n|")
+	var got, want []string
+	for _, m := range regexp.MustCompile("`([a-z-]+)`").FindAllStringSubmatch(table, -1) {
+		got = append(got, m[1])
 	}
-	compare("docs/design/facts.md", "Facts", "(?m)^\\| `([a-z-]+)`¹? \\| ", slices.Concat(history.Facts, dial.Facts))
-	var effects []string
 	for _, s := range builtInPack(t).Signatures {
 		if s.Effect != "" {
-			effects = append(effects, string(s.Effect))
+			want = append(want, string(s.Effect))
 		}
 	}
-	compare("docs/design/pack.md", "Effects", "`([a-z-]+)`", effects)
+	slices.Sort(got)
+	slices.Sort(want)
+	if want = slices.Compact(want); !slices.Equal(got, want) {
+		t.Errorf("got %v\nwant %v", got, want)
+	}
+}
+
+func TestRuleDocs_Facts(t *testing.T) {
+	t.Parallel()
+	const path, header = "docs/design/facts.md", "| Fact | Condition | Captures |\n| --- | --- | --- |\n"
+	before, rest, _ := strings.Cut(readText(t, path), header)
+	_, after, _ := strings.Cut(rest, "\n\n")
+	table := header
+	for _, f := range fact.All() {
+		var captures []string
+		for _, c := range f.Captures {
+			text := "`" + c.Name + "`"
+			for _, vocabulary := range c.Words {
+				text += " (" + strings.Join(vocabulary.Words, ", ") + ")"
+			}
+			captures = append(captures, text)
+		}
+		table += fmt.Sprintf("| `%s` | %s | %s |\n", f.Name, f.Says, strings.Join(captures, ", "))
+	}
+	checkPage(t, path, before+table+"\n"+after)
 }
 
 func TestRuleDocs_Export(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 	"zlog/cmd"
 	"zlog/internal/data/event"
-	"zlog/internal/pipeline/builtin"
+	"zlog/internal/input/evidence"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -30,7 +30,7 @@ var loadPack = sync.OnceValues(func() (*rules.Set, error) {
 		}
 		files = append(files, rules.File{Name: path.Base(name), Text: string(data), Builtin: true})
 	}
-	return rules.Load(files, builtin.Facts)
+	return rules.Load(files, evidence.CheckNames)
 })
 
 // builtInPack returns the built-in rules, loaded once from their YAML files. Callers must not modify them.

@@ -8,16 +8,18 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 )
 
-// CaptureWarnings returns the capture names and constant values in the users' rule files that the signature's effect
-// does not accept. zlog ignores such a capture, and the rule still loads.
+// CaptureWarnings returns the capture names and constant values in the users' rule files that a signature's effect does
+// not accept, or that a fact does not provide. Such a rule still loads.
 func (s *Set) CaptureWarnings() ValidationErrors {
 	return slices.DeleteFunc(s.checkCaptures(), func(w ValidationError) bool { return s.builtin[w.File] })
 }
 
 // checkCaptures compares the captures of every signature with those that its effect accepts. A name that the effect
-// does not accept is no mistake if a rule uses the name, for example in a placeholder.
+// does not accept is no mistake if a rule uses the name, for example in a placeholder. It also compares what every
+// diagnosis reads from a fact with what the fact provides.
 func (s *Set) checkCaptures() ValidationErrors {
 	var warnings ValidationErrors
 	uses := s.findCaptureUses()
@@ -35,6 +37,9 @@ func (s *Set) checkCaptures() ValidationErrors {
 					sig.Effect, c.Name, suggest(c.Name, textutil.SortedKeys(accepted)))
 			}
 		}
+	}
+	for _, dg := range s.Diagnoses {
+		warnings = append(warnings, s.checkFactUses(dg)...)
 	}
 	return warnings.sorted(s.Files)
 }
@@ -92,19 +97,10 @@ type captureUses struct {
 	testedWords map[string]bool
 }
 
-// dialFact is the fact that has the captures of the lines with the effect "dial".
-const dialFact = "fact:dial-fails"
-
 func (s *Set) findCaptureUses() captureUses {
 	uses := captureUses{names: map[string]map[string]bool{}, testedWords: map[string]bool{}}
 	for _, dg := range s.Diagnoses {
-		references := placeholderNames(strings.Join(diagnosisTexts(dg), " "))
-		references = append(references, guardedNames(dg.Remedy.Get(), dg.Causes.Get())...)
-		steps := slices.Clone(dg.ResolvedBy)
-		for i := range dg.When {
-			steps = append(steps, dg.When[i].Steps...)
-			references = append(references, dg.When[i].Blame...)
-		}
+		references, steps := diagnosisReferences(dg), diagnosisSteps(dg)
 		var ids []string
 		for i := range steps {
 			st := &steps[i]
@@ -130,9 +126,28 @@ func (s *Set) findCaptureUses() captureUses {
 	return uses
 }
 
+// diagnosisSteps returns the steps of all variants of dg, and those that resolve it.
+func diagnosisSteps(dg *Diagnosis) []Step {
+	steps := slices.Clone(dg.ResolvedBy)
+	for i := range dg.When {
+		steps = append(steps, dg.When[i].Steps...)
+	}
+	return steps
+}
+
+// diagnosisReferences returns the names in the placeholders, guards and blame of dg.
+func diagnosisReferences(dg *Diagnosis) []string {
+	references := placeholderNames(strings.Join(diagnosisTexts(dg), " "))
+	references = append(references, guardedNames(dg.Remedy.Get(), dg.Causes.Get())...)
+	for i := range dg.When {
+		references = append(references, dg.When[i].Blame...)
+	}
+	return references
+}
+
 // isCaptureUsed reports whether a diagnosis, or a text or condition of a signature, refers to the capture name of sig.
 func (s *Set) isCaptureUsed(sig *Signature, name string, uses captureUses) bool {
-	inDiagnosis := uses.names[sig.ID][name] || sig.Effect == effect.Dial && uses.names[dialFact][name]
+	inDiagnosis := uses.names[sig.ID][name] || sig.Effect == effect.Dial && uses.names[fact.DialFails.ID][name]
 	if inDiagnosis || s.IsSubject(sig.ID, name) {
 		return true
 	}

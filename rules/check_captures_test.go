@@ -8,7 +8,7 @@ import (
 
 func TestCheckCaptures_PackHasNoWarnings(t *testing.T) {
 	for _, w := range loadPack(t).checkCaptures() {
-		t.Errorf("%s\ncorrect the rule, or declare the capture in internal/data/event/effect/captures.go", w)
+		t.Errorf("%s\ncorrect the rule, or declare the capture in package effect or fact", w)
 	}
 }
 
@@ -61,14 +61,14 @@ func TestCaptureWarnings(t *testing.T) {
 		{"untested reason", "effect: dial, capture: {why: {text: server melted}}", "", []string{
 			`3:39: capture "why" does not accept "melted"; …`}},
 		{"tested reason", "effect: dial, capture: {why: {text: server melted}}",
-			diagnosis("S", "see: 'fact:dial-fails', where: {why: 'frozen|melted'}"), nil},
+			diagnosis("S", "see: 'fact:dial-fails', where: {why: 'refused|melted'}"), nil},
 		{"tested word of a closed vocabulary", "effect: dial, capture: {went: {text: badly}}",
 			diagnosis("S", "see: site-x, where: {went: badly}"), []string{`3:40: capture "went" …`}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			file := File{Name: "site.yaml", Text: fmt.Sprintf(signature, tt.keys) + tt.more}
-			set, err := Load([]File{file}, []string{"dial-fails", "other"})
+			set, err := Load([]File{file}, []string{"other"})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -92,7 +92,7 @@ func TestCaptureWarnings_Override(t *testing.T) {
 	base := File{Name: "base.yaml", Builtin: true,
 		Text: strings.Replace(basePack, "{peer: peerId}", "{peer: peerId, rack: rack}", 1)}
 	override := File{Name: "site.yaml", Text: "signatures: [{id: peer-lost, capture: {addrses: a}}]"}
-	set, err := Load([]File{base, override}, facts)
+	set, err := Load([]File{base, override}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

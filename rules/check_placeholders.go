@@ -54,7 +54,7 @@ func (s *Set) Misspellings() ValidationErrors {
 }
 
 // boundNames returns the names that any variant of a diagnosis binds. A match of signatures also has "MATCH.CAPTURE"
-// for each capture, and "MATCH.". Facts do not declare their captures.
+// for each capture, and "MATCH.". checkFactUses covers the matches of facts.
 func (s *Set) boundNames(dg *Diagnosis) map[string]bool {
 	names, ofFact := newScope(), map[string]bool{}
 	known := map[string]bool{}

@@ -100,7 +100,7 @@ func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
 }
 
 // checkCaptured checks that one of the signatures in ids captures name, which the step st uses under the YAML key given
-// by key. Nothing is checked if ids includes a fact.
+// by key. If ids includes a fact, checkFactUses warns instead.
 func (c *checker) checkCaptured(dg *Diagnosis, st *Step, ids []string, key, name string) {
 	has := map[string]bool{}
 	for _, id := range ids {

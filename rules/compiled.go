@@ -90,7 +90,7 @@ func (s *Set) Compile(sum string) []byte {
 
 // LoadCompiled loads a compiled pack and then, like Load, any further files. It returns ErrStale if data was not
 // compiled with the same sum.
-func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) {
+func LoadCompiled(data, sum string, files []File, checks []string) (*Set, error) {
 	types, u := newCodecSet(reflect.TypeFor[compiledPack]()), unpacker{data}
 	if u.s == "" || u.readInt() != types.layoutChecksum() || u.readString() != sum {
 		return nil, ErrStale
@@ -150,7 +150,7 @@ func LoadCompiled(data, sum string, files []File, facts []string) (*Set, error) 
 	for _, r := range c.Reasons {
 		s.reasonByID[r.ID] = r
 	}
-	return s.load(files, facts)
+	return s.load(files, checks)
 }
 
 // Lazy holds a JSON-encoded field that Get decodes on demand, which keeps startup fast. Samples, explanations and steps

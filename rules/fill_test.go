@@ -116,7 +116,7 @@ diagnoses:
 `
 
 func TestSteps_ExpandsRecipes(t *testing.T) {
-	s, err := Load([]File{{Name: "x.yaml", Text: recipeRules}}, facts)
+	s, err := Load([]File{{Name: "x.yaml", Text: recipeRules}}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

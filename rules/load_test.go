@@ -15,7 +15,6 @@ import (
 var update = flag.Bool("update", false, "rewrite golden files")
 
 // facts are the facts that test rules may refer to.
-var facts = []string{"killed", "leader-changed"}
 
 func TestLoad_ErrorMessages(t *testing.T) {
 	files, err := filepath.Glob("testdata/bad/*.bad.yaml")
@@ -30,7 +29,7 @@ func TestLoad_ErrorMessages(t *testing.T) {
 				t.Fatal(err)
 			}
 			base := File{Name: "base.yaml", Text: basePack, Builtin: true}
-			_, err = Load([]File{base, {Name: name, Text: string(data), Builtin: strings.HasPrefix(name, "builtin-")}}, facts)
+			_, err = Load([]File{base, {Name: name, Text: string(data), Builtin: strings.HasPrefix(name, "builtin-")}}, nil)
 			if err == nil {
 				t.Fatal("Load succeeded, want an error")
 			}
@@ -133,7 +132,7 @@ func TestLoad_RejectsExplainsCycle(t *testing.T) {
   - {id: b, explains: [c], REST}
   - {id: c, explains: [a], REST}
 `, "REST", "title: x, kind: fault, severity: error, summary: x, cause: x, when: [{confidence: likely, steps: [{see: 'fact:killed'}]}]")
-	_, err := Load([]File{{Name: "x.yaml", Text: text}}, facts)
+	_, err := Load([]File{{Name: "x.yaml", Text: text}}, nil)
 	if err == nil || !strings.Contains(err.Error(), `rule "c": explains: "a" forms a cycle`) {
 		t.Error(err)
 	}
@@ -150,7 +149,7 @@ func FuzzLoad(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		s, err := Load([]File{{Name: "x.yaml", Text: string(data)}}, facts)
+		s, err := Load([]File{{Name: "x.yaml", Text: string(data)}}, nil)
 		if (s == nil) == (err == nil) {
 			t.Fatalf("set %v, error %v", s, err)
 		}
@@ -179,7 +178,7 @@ func TestLoad_LimitsHints(t *testing.T) {
 		"disable": "version: 1\ndisable:\n" + strings.Repeat("  - peer-last\n", many),
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := Load([]File{{Name: "base.yaml", Text: basePack, Builtin: true}, {Name: "x.yaml", Text: text}}, facts)
+			_, err := Load([]File{{Name: "base.yaml", Text: basePack, Builtin: true}, {Name: "x.yaml", Text: text}}, nil)
 			var wrong ValidationErrors
 			if !errors.As(err, &wrong) || len(wrong) != many {
 				t.Fatalf("%d errors, want %d", len(wrong), many)

@@ -14,7 +14,7 @@ func loadWithBase(t *testing.T, texts ...string) *Set {
 	for i, text := range texts {
 		files = append(files, File{Name: string(rune('a'+i)) + ".yaml", Text: text})
 	}
-	s, err := Load(files, facts)
+	s, err := Load(files, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,10 +88,10 @@ func TestLoad_DisabledDiagnosisIsOmitted(t *testing.T) {
 func TestLoad_OnlyBuiltinSignaturesNeedSamples(t *testing.T) {
 	files := []File{{Name: "base.yaml", Text: basePack, Builtin: true}}
 	bare := "signatures: [{id: site-one, title: One, category: site, severity: info, when: [{msg: some text}]}]"
-	if _, err := Load(append(files, File{Name: "own.yaml", Text: bare}), facts); err != nil {
+	if _, err := Load(append(files, File{Name: "own.yaml", Text: bare}), nil); err != nil {
 		t.Errorf("user file: %v", err)
 	}
-	_, err := Load(append(files, File{Name: "more.yaml", Text: bare, Builtin: true}), facts)
+	_, err := Load(append(files, File{Name: "more.yaml", Text: bare, Builtin: true}), nil)
 	if err == nil || !strings.Contains(err.Error(), "missing samples.match") || !strings.Contains(err.Error(), "missing samples.no-match") {
 		t.Errorf("built-in file: %v", err)
 	}

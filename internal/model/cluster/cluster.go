@@ -13,6 +13,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -108,7 +109,7 @@ func (raft *Raft) addParticipationFacts(n *nodes.Node) {
 		if m != nil {
 			at = m.At
 		}
-		raft.set.AddFact("took-part", n.Name, at, nodes.Fields("how", how), m)
+		raft.set.AddFact(fact.TookPart, n.Name, at, nodes.Fields("how", how), m)
 	}
 	for _, m := range n.Significant {
 		switch m.Effect {

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/intake"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -49,7 +50,7 @@ func (raft *Raft) addHistoryConflictFacts() {
 				}
 				reported[o.n.Name+"\x00"+n.Name] = true
 				captures := nodes.Fields("index", strconv.Itoa(int(a.Index)), "other", there.Node)
-				raft.set.AddFact("history-conflict", here.Node, here.At, captures, here, there)
+				raft.set.AddFact(fact.HistoryConflict, here.Node, here.At, captures, here, there)
 			}
 		}
 	}
@@ -97,7 +98,7 @@ func (raft *Raft) addApplyDisagreementFacts() {
 				captures := nodes.Fields("index", strconv.Itoa(int(a.Index)), "other", n.Name,
 					"error", failure.Capture("error"))
 				at := event.Later(failure.At, a.At().Add(-n.Offset))
-				raft.set.AddFact("apply-disagreement", failure.Node, at, captures, failure)
+				raft.set.AddFact(fact.ApplyDisagreement, failure.Node, at, captures, failure)
 			}
 		}
 	}

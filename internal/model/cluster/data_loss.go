@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
@@ -33,7 +34,7 @@ func (raft *Raft) addDataLossFacts(n *nodes.Node) {
 				if state.Effect == effect.LogShort { // an error from an earlier join would read as part of this loss
 					state = cmp.Or(raft.findMemberListing(n, before, m), state)
 				}
-				raft.set.AddFact("blank-again", n.Name, m.At, nodes.Fields("id", n.ID, "removal", removal), m, state)
+				raft.set.AddFact(fact.BlankAgain, n.Name, m.At, nodes.Fields("id", n.ID, "removal", removal), m, state)
 			}
 			state = nil
 			before = m
@@ -87,7 +88,7 @@ func (raft *Raft) addRollbackFact(n *nodes.Node) {
 		had, known := n.LastIndex(m.At.Add(-time.Second))
 		if started := lastRestartBefore(n, m.At); known && started != nil && had > last+raftlog.MinMissingEntries {
 			captures := nodes.Fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
-			raft.set.AddFact("rolled-back", n.Name, m.At, captures, m, started)
+			raft.set.AddFact(fact.RolledBack, n.Name, m.At, captures, m, started)
 			return
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 )
@@ -50,8 +51,8 @@ func (raft *Raft) compareRestoredIndex(n *nodes.Node, restore, loaded *event.Mat
 		return
 	}
 	captures := nodes.Fields("index", loaded.Capture("index"), "applied", strconv.FormatUint(applied, 10))
-	raft.set.AddFact("index-ahead", n.Name, loaded.At, captures, loaded, restore)
+	raft.set.AddFact(fact.IndexAhead, n.Name, loaded.At, captures, loaded, restore)
 	if !next.IsZero() {
-		raft.set.AddFact("index-passed", n.Name, next, nil)
+		raft.set.AddFact(fact.IndexPassed, n.Name, next, nil)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
@@ -42,12 +43,12 @@ func (raft *Raft) addLeadershipFacts() {
 	for i, r := range raft.Tenures {
 		before := raft.previousTenure(i)
 		caps := nodes.Fields("term", r.Term, "leader", r.Node)
-		raft.set.AddFact("leader", r.Node, r.From, caps, r.Start)
+		raft.set.AddFact(fact.Leader, r.Node, r.From, caps, r.Start)
 		if before == nil {
 			continue
 		}
 		caps = append(caps, nodes.Fields("from", before.Node, "how", before.EndReason)...)
-		f := raft.set.AddFact("leader-changed", r.Node, r.From, caps, r.Start, before.end)
+		f := raft.set.AddFact(fact.LeaderChanged, r.Node, r.From, caps, r.Start, before.end)
 		var run *process.Lifetime
 		if n := raft.set.Node(before.Node); n != nil {
 			run = n.LifetimeAt(before.To)
@@ -55,14 +56,14 @@ func (raft *Raft) addLeadershipFacts() {
 		restarted := run != nil && run.Exit == process.ExitClean && run.To.Before(r.From.Add(time.Second))
 		switch {
 		case r.Transferred:
-			raft.set.AddFact("leader-moved", r.Node, r.From, caps, r.Start, before.end)
+			raft.set.AddFact(fact.LeaderMoved, r.Node, r.From, caps, r.Start, before.end)
 		case restarted || before.EndReason == "stopped":
-			raft.set.AddFact("leader-handed-over", r.Node, r.From, caps, r.Start, before.end)
+			raft.set.AddFact(fact.LeaderHandedOver, r.Node, r.From, caps, r.Start, before.end)
 		case r.Node == before.Node && raft.roster.votersAt(r.From) < 2:
 			// the only voter re-elected itself
 		default:
 			if r.Node != before.Node {
-				raft.set.AddFact("failover", r.Node, r.From, caps, r.Start, before.end)
+				raft.set.AddFact(fact.Failover, r.Node, r.From, caps, r.Start, before.end)
 			}
 			if raft.set.Node(before.Node) == nil && raft.appearsToHaveExited(before.Node, r.From) {
 				continue // only its own log could show whether the exit was planned
@@ -95,8 +96,8 @@ func (raft *Raft) addFlappingFacts(changes []*event.Match) {
 			for _, earlier := range changes[max(0, k-6):k] {
 				because = append(because, earlier.Because...)
 			}
-			fact := raft.set.AddFact("flapping", changes[k].Node, changes[k-2].At, captures, because...)
-			nodes.ExtendFact(fact, changes[k].At)
+			f := raft.set.AddFact(fact.Flapping, changes[k].Node, changes[k-2].At, captures, because...)
+			nodes.ExtendFact(f, changes[k].At)
 		}
 	}
 }
@@ -134,7 +135,7 @@ func (raft *Raft) addStableFacts(changes []*event.Match) {
 			next = changes[i+1].At
 		}
 		if i >= 2 && next.Sub(c.At) > flapWindow {
-			raft.set.AddFact("recovered", c.Node, c.At.Add(time.Millisecond), nodes.Fields("trouble", "flapping"))
+			raft.set.AddFact(fact.Recovered, c.Node, c.At.Add(time.Millisecond), nodes.Fields("trouble", "flapping"))
 		}
 	}
 }
@@ -183,7 +184,7 @@ func (raft *Raft) addSlowFlappingFacts(changes []*event.Match) (found bool) {
 			textutil.AppendUnique(&leaders, c.Node)
 		}
 		for _, node := range leaders {
-			nodes.ExtendFact(raft.set.AddFact("flapping", node, begin.At, captures, because...), end.At)
+			nodes.ExtendFact(raft.set.AddFact(fact.Flapping, node, begin.At, captures, because...), end.At)
 		}
 	}
 	return found

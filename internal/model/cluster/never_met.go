@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 )
 
@@ -48,7 +49,7 @@ func SeparateBootstrapFacts(clusters []*Raft) []*event.Match {
 		}
 		if len(others) > 0 {
 			captures := nodes.Fields("others", textutil.And(others))
-			crossCluster.AddFact("never-met", n.Name, bootstrap.At, captures, because...)
+			crossCluster.AddFact(fact.NeverMet, n.Name, bootstrap.At, captures, because...)
 		}
 	}
 	return crossCluster.Facts

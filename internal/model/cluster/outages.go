@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
@@ -46,7 +47,7 @@ func (raft *Raft) addLinkFacts() {
 	for _, o := range all {
 		if o.isExplainedByPeer() {
 			captures := nodes.Fields("peer", o.ID, "address", cmp.Or(o.Address, o.peer.Address))
-			nodes.ExtendFact(raft.set.AddFact("dialed-while-down", o.Node.Name, o.From, captures, o.Evidence[0]), o.To)
+			nodes.ExtendFact(raft.set.AddFact(fact.DialedWhileDown, o.Node.Name, o.From, captures, o.Evidence[0]), o.To)
 		}
 		if o.To.Sub(o.From) < MinOutage {
 			continue
@@ -76,10 +77,10 @@ func (raft *Raft) addLinkFacts() {
 		}
 		captures := nodes.Fields("peer", o.ID, "address", addr, "for", textutil.ParsableDuration(o.To.Sub(o.From)),
 			"why", why, "peer-state", peer, "scope", scope)
-		fact := raft.set.AddFact("link-down", o.Node.Name, o.From, captures, o.Evidence...)
-		nodes.ExtendFact(fact, o.confirmedUntil())
+		f := raft.set.AddFact(fact.LinkDown, o.Node.Name, o.From, captures, o.Evidence...)
+		nodes.ExtendFact(f, o.confirmedUntil())
 		if o.recovery != nil {
-			raft.set.AddFact("link-up", o.Node.Name, o.To, nodes.Fields("peer", o.ID, "address", addr), o.recovery)
+			raft.set.AddFact(fact.LinkUp, o.Node.Name, o.To, nodes.Fields("peer", o.ID, "address", addr), o.recovery)
 		}
 	}
 }

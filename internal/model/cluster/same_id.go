@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
 )
@@ -26,7 +27,7 @@ func (raft *Raft) addSameIDFacts() {
 					older, newer = b, a
 				}
 				captures := nodes.Fields("id", a.ID, "other", a.Name, "old", older.Address, "new", newer.Address)
-				raft.set.AddFact("same-id", b.Name, newer.First, captures, b.FirstStartup(), a.FirstStartup())
+				raft.set.AddFact(fact.SameID, b.Name, newer.First, captures, b.FirstStartup(), a.FirstStartup())
 			}
 		}
 	}
@@ -38,7 +39,7 @@ func (raft *Raft) addReplacementFacts() {
 	for _, c := range raft.roster.changes {
 		if c.removal != nil && raft.wasInUse(c.oldAddress, c.removal) {
 			captures := nodes.Fields("member", c.line.Capture("member"), "old", c.oldAddress, "new", c.Address)
-			raft.set.AddFact("member-replaced", c.line.Node, c.line.At, captures, c.line, c.removal)
+			raft.set.AddFact(fact.MemberReplaced, c.line.Node, c.line.At, captures, c.line, c.removal)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -42,7 +43,7 @@ func (raft *Raft) findStalls(mb *member) {
 	for _, s := range slices.Concat(mb.stalls...) {
 		if len(s.proof) > 0 {
 			captures := nodes.Fields("for", textutil.ParsableDuration(s.until.Sub(s.from)))
-			nodes.ExtendFact(raft.set.AddFact("frozen", mb.node.Name, s.from, captures, s.proof...), s.until)
+			nodes.ExtendFact(raft.set.AddFact(fact.Frozen, mb.node.Name, s.from, captures, s.proof...), s.until)
 		}
 	}
 }

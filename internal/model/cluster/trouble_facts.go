@@ -11,6 +11,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 )
 
@@ -39,21 +40,23 @@ func (r *roster) keptLeader(t *Trouble) bool {
 }
 
 // addFact adds the fact that reports t at a node. captures alternate between names and values.
-func (r *roster) addFact(t *Trouble, name string, at *member, because []*event.Match, captures ...string) *event.Match {
+func (r *roster) addFact(
+	t *Trouble, kind *fact.Fact, at *member, because []*event.Match, captures ...string,
+) *event.Match {
 	key := t.situation.name
 	if t.Subject != nil {
 		key += " " + t.Subject.Name
 	}
 	if t.IsOver() {
-		r.set.AddFact("recovered", at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
+		r.set.AddFact(fact.Recovered, at.name, t.Until, nodes.Fields("trouble", key), r.recoveryAt(t.Until))
 	}
 	length := textutil.ParsableDuration(cmp.Or(t.Until, t.Last).Sub(t.From))
 	common := []string{"for", length, "trouble", key, "over", yesOrNo(t.IsOver())}
 	fields := nodes.Fields(slices.Concat(captures, common)...)
-	fact := r.set.AddFact(name, at.name, t.From, fields, because...)
-	nodes.ExtendFact(fact, t.LastShown())
-	r.troubles[fact] = t
-	return fact
+	f := r.set.AddFact(kind, at.name, t.From, fields, because...)
+	nodes.ExtendFact(f, t.LastShown())
+	r.troubles[f] = t
+	return f
 }
 
 // groups are lists of members, by the name of their capture.
@@ -108,18 +111,18 @@ func (r *roster) reportRemoved(t *Trouble) {
 		return
 	}
 	because := slices.Concat([]*event.Match{st.Removal}, leaderlessProofOf(t.Snapshot.At, st))
-	r.addFact(t, "removed-running", st.member, because, "id", st.ID, "address", st.Address)
+	r.addFact(t, fact.RemovedRunning, st.member, because, "id", st.ID, "address", st.Address)
 }
 
 func (r *roster) reportMoved(t *Trouble) {
 	st := t.Subject
-	r.addFact(t, "address-changed", r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
+	r.addFact(t, fact.AddressChanged, r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
 		append(seatCaptures(t), "new", st.NewAddress, "leader", t.Snapshot.Leader)...)
 }
 
 func (r *roster) reportNotListening(t *Trouble) {
 	st := t.Subject
-	r.addFact(t, "address-left", st.failures[0].by, proofOf(st), seatCaptures(t)...)
+	r.addFact(t, fact.AddressLeft, st.failures[0].by, proofOf(st), seatCaptures(t)...)
 }
 
 // seatCaptures returns what the steps need to know to add the subject of t again. OpenZiti removes a member before it
@@ -165,10 +168,10 @@ func (r *roster) reportPartition(t *Trouble) {
 	}
 	because := slices.Concat(proofOf(t.Members...), proofOf(t.Others...),
 		leaderlessProofOf(t.Snapshot.At, t.Members...))
-	fact := r.addFact(t, "partition", reporter, because, "scope", scope,
+	f := r.addFact(t, fact.Partition, reporter, because, "scope", scope,
 		"leader", leader, "member", first.Name, "member-address", first.Address,
 		"peer", peer.Name, "address", peer.Address)
-	groups{"members": t.Members, "others": t.Others}.addTo(fact)
+	groups{"members": t.Members, "others": t.Others}.addTo(f)
 }
 
 // reportLostQuorum adds the fact quorum-lost if voters that are known to be down are enough to explain the loss, and
@@ -191,9 +194,9 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 	unreachable := generic.Filter(t.Members, func(st *Status) bool {
 		return !st.State.IsDown() && st.State != diagnosis.MemberStalled
 	})
-	name := "quorum-lost"
+	kind := fact.QuorumLost
 	if voters-len(down) >= Quorum(voters) {
-		name = "quorum-unreachable"
+		kind = fact.QuorumUnreachable
 	}
 	captures := []string{
 		"voters", strconv.Itoa(voters), "gone", strconv.Itoa(len(t.Members)), "need", strconv.Itoa(Quorum(voters)),
@@ -222,15 +225,15 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 		missing["start-first"] = down
 	}
 	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.Witness), proofOf(t.Members...))
-	missing.addTo(r.addFact(t, name, t.Witness.member, because, captures...))
+	missing.addTo(r.addFact(t, kind, t.Witness.member, because, captures...))
 }
 
 func (r *roster) reportFailedElections(t *Trouble) {
 	voters := len(t.Snapshot.Voters())
 	because := slices.Concat(leaderlessProofOf(t.Snapshot.At, t.candidates...), proofOf(t.Members...))
-	fact := r.addFact(t, "elections-failed", t.Witness.member, because,
+	f := r.addFact(t, fact.ElectionsFailed, t.Witness.member, because,
 		"voters", strconv.Itoa(voters), "need", strconv.Itoa(Quorum(voters)))
-	groups{"away": t.Members, "candidates": t.candidates}.addTo(fact)
+	groups{"away": t.Members, "candidates": t.candidates}.addTo(f)
 }
 
 func (r *roster) reportAbsence(t *Trouble) {
@@ -241,11 +244,11 @@ func (r *roster) reportAbsence(t *Trouble) {
 	}
 	down := generic.Filter(t.Members, func(st *Status) bool { return st.State.IsDown() })
 	unreachable := generic.Filter(t.Members, func(st *Status) bool { return !st.State.IsDown() })
-	fact := r.addFact(t, "member-away", r.reporterOf(st), proofOf(st),
+	f := r.addFact(t, fact.MemberAway, r.reporterOf(st), proofOf(st),
 		"member", st.Name, "id", st.ID, "address", st.Address, "state", string(st.State),
 		"suffrage", string(st.Suffrage), "logged", yesOrNo(st.HasLog), "witness", witness.name,
 		"leader", yesOrNo(r.keptLeader(t)), "removed", yesOrNo(t.IsOver() && r.removalOf(st.member, t.Until) != nil))
-	groups{"start": down, "unreachable": unreachable}.addTo(fact)
+	groups{"start": down, "unreachable": unreachable}.addTo(f)
 }
 
 func yesOrNo(b bool) string {

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -300,7 +301,7 @@ func (c *Report) isQuietEnd(g nodes.Gap) bool {
 
 func (c *Report) hasStuckStart(n *nodes.Node) bool {
 	return slices.ContainsFunc(c.set.Facts, func(f *event.Match) bool {
-		return f.Signature == "fact:start-stuck" && f.Node == n.Name
+		return f.Signature == fact.StartStuck.ID && f.Node == n.Name
 	})
 }
 

@@ -12,11 +12,9 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
 )
-
-// Facts lists the facts that a Network provides to the rules.
-var Facts = []string{"dial-fails", "link-unsteady", "link-lost", "service-not-offered"}
 
 // The limits of package health, as they apply to dials and links.
 const (
@@ -97,7 +95,7 @@ const maxNamedServices = 5
 // use the first service.
 func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	n := c.Network
-	f := n.newFact("dial-fails", func(yield func(*event.Match)) {
+	f := n.newFact(fact.DialFails, func(yield func(*event.Match)) {
 		for _, d := range group {
 			for _, m := range d.originLines {
 				yield(m)
@@ -177,7 +175,7 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 		return nil
 	}
 	offered := slices.Sorted(maps.Keys(client.intercepted))
-	f := n.newFact("service-not-offered", func(yield func(*event.Match)) {
+	f := n.newFact(fact.ServiceNotOffered, func(yield func(*event.Match)) {
 		for _, service := range offered {
 			yield(client.intercepted[service])
 		}
@@ -191,8 +189,8 @@ func (n *Network) inaccessibleServiceFacts() []*event.Match {
 
 // newFact returns a fact that rests on the lines that evidence yields. The fact has the position of the first line, and
 // spans the times of all.
-func (n *Network) newFact(name string, evidence func(yield func(*event.Match))) *event.Match {
-	f := &event.Match{Signature: "fact:" + name, Count: 1}
+func (n *Network) newFact(kind *fact.Fact, evidence func(yield func(*event.Match))) *event.Match {
+	f := &event.Match{Signature: kind.ID, Count: 1}
 	seen := map[*event.Match]bool{}
 	evidence(func(m *event.Match) {
 		if seen[m] {
@@ -232,12 +230,11 @@ func (n *Network) cite(m *event.Match) *event.Match {
 
 // captures returns the values that a diagnosis of d can refer to.
 func (n *Network) captures(d *Dial) map[string]string {
-	internal := []string{"at", "went", "circuit", "conn", "socket", "service-id", "client-id", "peer", "event"}
 	all := map[string]string{}
 	for _, o := range slices.Backward(d.decisive) {
 		all["server"] = cmp.Or(all["server"], cmp.Or(o.arrival, o).server)
 		for _, c := range o.match.Captures {
-			if all[c.Key] == "" && !slices.Contains(internal, c.Key) {
+			if all[c.Key] == "" && !slices.Contains(fact.PerDial, c.Key) {
 				all[c.Key] = c.Value
 			}
 		}

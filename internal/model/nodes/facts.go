@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 )
 
 // AddSkewFacts adds the facts about nodes that differ from the others: versions-differ and clock-skew. Gaps must
@@ -18,8 +19,10 @@ func (s *Set) AddSkewFacts() {
 }
 
 // AddFact adds and returns a fact. because lists the supporting matches, most important first; nil entries are ignored.
-func (s *Set) AddFact(name, node string, at time.Time, captures []event.Field, because ...*event.Match) *event.Match {
-	f := &event.Match{Signature: "fact:" + name, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
+func (s *Set) AddFact(
+	kind *fact.Fact, node string, at time.Time, captures []event.Field, because ...*event.Match,
+) *event.Match {
+	f := &event.Match{Signature: kind.ID, Node: node, Time: at, At: at, Last: at, LastAt: at, Count: 1,
 		Captures: captures}
 	for _, m := range because {
 		if m != nil {
@@ -71,9 +74,9 @@ func (s *Set) addClockSkewFacts() {
 			if n.Jump.By == 0 { // the first line that was written with the wrong time
 				line = n.firstMatchFrom(n.Skew.From.Add(n.Skew.By))
 			}
-			ExtendFact(s.AddFact("clock-skew", n.Name, n.Skew.From, captures, line), n.Skew.Until)
+			ExtendFact(s.AddFact(fact.ClockSkew, n.Name, n.Skew.From, captures, line), n.Skew.Until)
 		case n.Jump.By != 0 || n.IsSkewed():
-			s.AddFact("clock-skew", n.Name, n.First, captures, line)
+			s.AddFact(fact.ClockSkew, n.Name, n.First, captures, line)
 		}
 	}
 }

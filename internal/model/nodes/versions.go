@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 )
 
 // addVersionFacts adds the fact versions-differ: two nodes ran different versions at the same time. Its capture "over"
@@ -39,7 +40,7 @@ func (s *Set) addVersionFacts() {
 						over = "unknown"
 					}
 					captures := Fields("version", y.Version, "other", a.Name, "other-version", x.Version, "over", over)
-					s.AddFact("versions-differ", b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
+					s.AddFact(fact.VersionsDiffer, b.Name, event.Later(x.From, y.From), captures, y.Start, x.Start)
 				}
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
@@ -63,11 +64,12 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 		}
 		away := next.From.Sub(ended)
 		caps := nodes.Fields("how", string(prev.Exit), "away", textutil.ParsableDuration(away), "id", n.ID)
-		restart := f.set.AddFact("restart", n.Name, ended, caps, at, prev.End)
+		restart := f.set.AddFact(fact.Restart, n.Name, ended, caps, at, prev.End)
 		nodes.ExtendFact(restart, next.From)
 		exitedSilently := prev.Exit == process.ExitSilent && prev.Start != nil
 		if exitedSilently && !f.previousProcessSurvived(n, i) && !f.exitUnconfirmed(n, i) {
-			nodes.ExtendFact(f.set.AddFact("killed", n.Name, ended, caps, lastMatchBefore(n, next.From), at), next.From)
+			nodes.ExtendFact(f.set.AddFact(fact.Killed, n.Name, ended, caps, lastMatchBefore(n, next.From), at),
+				next.From)
 		}
 		if prev.Loop == nil {
 			continue
@@ -83,9 +85,9 @@ func (f *finder) addRestartFacts(n *nodes.Node) {
 			if fatal != nil || failsBeforeBanner {
 				captures = append(captures, nodes.Fields("fatal", "yes", "error", loop.Reason)...)
 			}
-			fact := f.set.AddFact("restart-loop", n.Name, turns[k-2].At, captures,
+			added := f.set.AddFact(fact.RestartLoop, n.Name, turns[k-2].At, captures,
 				at, turns[k-1].Because[0], turns[k-2].Because[0], fatal)
-			nodes.ExtendFact(fact, next.From)
+			nodes.ExtendFact(added, next.From)
 		}
 	}
 }
@@ -106,7 +108,7 @@ func (f *finder) addKilledAtEndFact(n *nodes.Node) {
 	if i := slices.IndexFunc(mentions, func(m *event.Match) bool {
 		return raftlog.IsConnectionRefused(m) && m.At.After(last.To.Add(-time.Second))
 	}); i >= 0 {
-		f.set.AddFact("killed", n.Name, end.Since, nodes.Fields("how", "none", "away", "to the end", "id", n.ID),
+		f.set.AddFact(fact.Killed, n.Name, end.Since, nodes.Fields("how", "none", "away", "to the end", "id", n.ID),
 			mentions[i], n.Matches[len(n.Matches)-1])
 	}
 }
@@ -120,7 +122,8 @@ func (f *finder) addStayedDownFact(n *nodes.Node) {
 	final := n.Matches[len(n.Matches)-1].Effect // an excerpt may have an election without the start before it
 	restarting := final == effect.ServiceStarted || final == effect.BecameLeader
 	if endsLog := n.Last.Sub(last.End.At) <= event.Nearby; endsLog && !restarting {
-		f.set.AddFact("stayed-down", n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID), last.End)
+		f.set.AddFact(fact.StayedDown, n.Name, last.End.At, nodes.Fields("how", string(last.Exit), "id", n.ID),
+			last.End)
 	}
 }
 
@@ -139,15 +142,15 @@ func (f *finder) addRouterRestartFacts(n *nodes.Node) {
 	for i, next := range n.Lifetimes[min(1, len(n.Lifetimes)):] {
 		if prev := n.Lifetimes[i]; prev.Exit == process.ExitClean && next.FirstLine != nil {
 			away := nodes.Fields("away", textutil.ParsableDuration(next.From.Sub(prev.End.At)))
-			fact := f.set.AddFact("returned", n.Name, prev.End.At, away, next.LastStartupLine, prev.End)
-			nodes.ExtendFact(fact, next.From)
+			added := f.set.AddFact(fact.Returned, n.Name, prev.End.At, away, next.LastStartupLine, prev.End)
+			nodes.ExtendFact(added, next.From)
 		}
 	}
 	// The log may end before the new process has logged anything.
 	if last := n.LastLifetime(); last != nil && last.Exit == process.ExitClean {
 		if m := n.Matches[len(n.Matches)-1]; m.Effect == effect.ServiceStarted && m.At.After(last.End.At) {
 			away := nodes.Fields("away", textutil.ParsableDuration(m.At.Sub(last.End.At)))
-			nodes.ExtendFact(f.set.AddFact("returned", n.Name, last.End.At, away, m, last.End), m.At)
+			nodes.ExtendFact(f.set.AddFact(fact.Returned, n.Name, last.End.At, away, m, last.End), m.At)
 		}
 	}
 }
@@ -165,9 +168,9 @@ func (f *finder) addSilentLoopFacts(n *nodes.Node) {
 			continue
 		}
 		captures := nodes.Fields("times", strconv.Itoa(loop.Count))
-		f.set.AddFact("silent-loop", n.Name, prev.Ended.At, captures, next.StartLine())
+		f.set.AddFact(fact.SilentLoop, n.Name, prev.Ended.At, captures, next.StartLine())
 		if next.From.Equal(loop.Until) { // a recovery must be later than the last failure
-			f.set.AddFact("stayed-up", n.Name, event.Later(loop.Until, loop.Last.Add(1)), nil, next.StartLine())
+			f.set.AddFact(fact.StayedUp, n.Name, event.Later(loop.Until, loop.Last.Add(1)), nil, next.StartLine())
 		}
 	}
 }
@@ -190,7 +193,7 @@ func (f *finder) addStartupFacts(n *nodes.Node) {
 		}
 		if uptime := r.To.Sub(r.From); started != nil || uptime >= process.AssumeStartedAfter {
 			captures := nodes.Fields("id", n.ID, "for", textutil.ParsableDuration(uptime))
-			f.set.AddFact("came-up", n.Name, r.From, captures, r.Start, started)
+			f.set.AddFact(fact.CameUp, n.Name, r.From, captures, r.Start, started)
 		}
 	}
 }

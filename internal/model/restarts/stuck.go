@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
@@ -49,7 +50,7 @@ func (f *finder) addStuckStartFacts(n *nodes.Node) {
 			}
 		}
 		if !opened && !ended && !n.HasHole(m.At, m.At.Add(process.MaxStorageOpenDelay)) {
-			f.set.AddFact("start-stuck", n.Name, m.At, nodes.Fields("id", n.ID), m)
+			f.set.AddFact(fact.StartStuck, n.Name, m.At, nodes.Fields("id", n.ID), m)
 		}
 	}
 }

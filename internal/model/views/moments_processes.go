@@ -4,6 +4,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
 )
@@ -12,7 +13,7 @@ import (
 func (v *Views) stuckStarts(n *nodes.Node) map[*event.Match]bool {
 	stuck := map[*event.Match]bool{}
 	for _, f := range v.Facts {
-		if f.Signature == "fact:start-stuck" && f.Node == n.Name {
+		if f.Signature == fact.StartStuck.ID && f.Node == n.Name {
 			stuck[f.Because[0]] = true
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"zlog/internal/input/evidence"
 	"zlog/rules"
 )
 
@@ -20,7 +21,7 @@ func TestCompile_RoundTrip(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	set, err := rules.LoadCompiled(string(data), sum, nil, Facts)
+	set, err := rules.LoadCompiled(string(data), sum, nil, evidence.CheckNames)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,14 +2,12 @@ package logtest
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
-	"zlog/internal/model/history"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/solve"
@@ -47,8 +45,7 @@ func LoadRules(text string) func() *rules.Set {
 	).Replace(text)
 	text = regexp.MustCompile(`SEE\((.*?)\)`).ReplaceAllString(text,
 		"when: [{confidence: likely, steps: [{see: [$1], at: node, as: it}]}]")
-	facts := slices.Concat(evidence.CheckNames, history.Facts)
 	return sync.OnceValue(func() *rules.Set {
-		return must(rules.Load([]rules.File{{Name: "test.yaml", Text: text}}, facts))
+		return must(rules.Load([]rules.File{{Name: "test.yaml", Text: text}}, evidence.CheckNames))
 	})
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A Capture is a value that zlog reads from the lines of an effect.
+// A Capture is a value that zlog reads from the lines of an effect, or that a fact provides.
 type Capture struct {
 	Name string
 	// Words has the vocabulary of each word of a constant value, in order. If Words is empty, any value is accepted.
@@ -23,7 +23,7 @@ type Vocabulary struct {
 
 // Captures returns the captures that e accepts, including those that every effect accepts.
 func (e Effect) Captures() []Capture {
-	return slices.Concat(captures[e], anyValue(unread[e]), common, ConnectionCaptures)
+	return slices.Concat(captures[e], AnyValue(unread[e]), common, ConnectionCaptures)
 }
 
 // ConnectionType is the capture that marks a line as being about a connection.
@@ -31,12 +31,12 @@ const ConnectionType = "connection-type"
 
 // ConnectionCaptures are read from any line that captures ConnectionType, with or without an effect.
 // pack/shared/connection-state.yaml describes them.
-var ConnectionCaptures = append(anyValue("remote origin channel instance iteration"),
-	oneOf(ConnectionType, "authentication control-channel edge-router hosting link reported-link router"),
-	oneOf("state", "up down failed removed cut"))
+var ConnectionCaptures = append(AnyValue("remote origin channel instance iteration"),
+	OneOf(ConnectionType, "authentication control-channel edge-router hosting link reported-link router"),
+	OneOf("state", "up down failed removed cut"))
 
 // common lists the captures that zlog reads from a line whatever its effect is.
-var common = anyValue("address endpoint error identityId leader list member peer persists servers service")
+var common = AnyValue("address endpoint error identityId leader list member peer persists servers service")
 
 // stages are the stages of a dial, in order.
 const stages = "intercept client-login client-session ingress-router controller path egress-router host server"
@@ -49,52 +49,58 @@ const reasons = `bad-strategy host-barred host-left host-lost-router host-may-no
 	not-permitted overlaps posture refused route-error route-timeout router-gone router-not-allowed router-stopped
 	routers-silent service-unknown stale-session unanswered unknown unreachable`
 
+// DialStep and DialWhy are the two words of a dial's "why", which the fact dial-fails provides separately.
+var (
+	DialStep = OneOf("step", stages)
+	DialWhy  = Capture{Name: "why", Words: []Vocabulary{open(reasons)}}
+)
+
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
 var captures = map[Effect][]Capture{
-	AddressesListed: anyValue("addresses index"),
-	AppendRejected:  anyValue("next"),
-	Applied:         anyValue("index type"),
-	ApplyFailed:     anyValue("index"),
-	BecameCandidate: anyValue("self term"),
-	BecameFollower:  anyValue("self term"),
-	BecameLeader:    anyValue("self term"),
-	ClusterID:       anyValue("cluster"),
-	Configured:      anyValue("index"),
-	ContactMissed:   anyValue("elapsed"),
-	ElectionWon:     anyValue("term"),
-	Founding:        anyValue("id"),
-	Leaderless:      anyValue("elapsed"),
-	LogShort:        anyValue("last"),
-	MembersChanged:  anyValue("command"),
-	ModelLoaded:     anyValue("index"),
-	Named:           anyValue("id"),
-	ReadOnly:        anyValue("local version"),
-	RefusedCluster:  anyValue("ours theirs"),
-	Replicating:     anyValue("suffrage"),
-	RouterDeleted:   anyValue("routerId"),
-	RouterStarting:  anyValue("release"),
-	Started:         anyValue("id version"),
-	Unreachable: append(anyValue("caller error-name suffrage"),
+	AddressesListed: AnyValue("addresses index"),
+	AppendRejected:  AnyValue("next"),
+	Applied:         AnyValue("index type"),
+	ApplyFailed:     AnyValue("index"),
+	BecameCandidate: AnyValue("self term"),
+	BecameFollower:  AnyValue("self term"),
+	BecameLeader:    AnyValue("self term"),
+	ClusterID:       AnyValue("cluster"),
+	Configured:      AnyValue("index"),
+	ContactMissed:   AnyValue("elapsed"),
+	ElectionWon:     AnyValue("term"),
+	Founding:        AnyValue("id"),
+	Leaderless:      AnyValue("elapsed"),
+	LogShort:        AnyValue("last"),
+	MembersChanged:  AnyValue("command"),
+	ModelLoaded:     AnyValue("index"),
+	Named:           AnyValue("id"),
+	ReadOnly:        AnyValue("local version"),
+	RefusedCluster:  AnyValue("ours theirs"),
+	Replicating:     AnyValue("suffrage"),
+	RouterDeleted:   AnyValue("routerId"),
+	RouterStarting:  AnyValue("release"),
+	Started:         AnyValue("id version"),
+	Unreachable: append(AnyValue("caller error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
 
-	Dial: append(anyValue(`cause circuit client client-id conn egress from instance-id router server service-id
+	Dial: append(AnyValue(`cause circuit client client-id conn egress from instance-id router server service-id
 		socket to`),
-		oneOf("at", "client "+stages),
-		oneOf("went", "ok failed"),
-		oneOf("event", "yes"),
+		OneOf("at", "client "+stages),
+		OneOf("went", "ok failed"),
+		OneOf("event", "yes"),
 		Capture{Name: "why", Words: []Vocabulary{closed(stages + " unsure"), open(reasons)}}),
-	DialChange: append(anyValue("by did entity kind local name router version"),
-		oneOf("anonymous", "yes"),
+	DialChange: append(AnyValue("by did entity kind local name router version"),
+		OneOf("anonymous", "yes"),
 		Capture{Name: "touches", Words: []Vocabulary{open(stages + " " + reasons)}, IsList: true},
 		Capture{Name: "makes", Words: []Vocabulary{open(reasons), open(reasons)}}),
-	DialName: append(anyValue("addresses client egress ingress ports router router-host router-id server service-id"),
-		oneOf("self", "client router"),
-		oneOf("role", "client"),
-		oneOf("sees", "yes no"),
-		oneOf("login", "refused unreachable"),
-		oneOf("starts", "yes"),
-		oneOf("hosts", "yes"),
-		oneOf("barred", "yes")),
+	DialName: append(AnyValue("addresses client egress ingress ports router router-host router-id server service-id"),
+		OneOf("self", "client router"),
+		OneOf("role", "client"),
+		OneOf("sees", "yes no"),
+		OneOf("login", "refused unreachable"),
+		OneOf("starts", "yes"),
+		OneOf("hosts", "yes"),
+		OneOf("barred", "yes")),
 }
 
 // unread lists the captures that built-in signatures take, or took, although neither zlog nor a rule reads them. They
@@ -110,8 +116,8 @@ var unread = map[Effect]string{
 	Panicked:        "cause nodeId",
 }
 
-// anyValue returns a capture that accepts any value for each of the space-separated names.
-func anyValue(names string) []Capture {
+// AnyValue returns a capture that accepts any value for each of the space-separated names.
+func AnyValue(names string) []Capture {
 	var list []Capture
 	for name := range strings.FieldsSeq(names) {
 		list = append(list, Capture{Name: name})
@@ -119,8 +125,8 @@ func anyValue(names string) []Capture {
 	return list
 }
 
-// oneOf returns a capture that accepts exactly one of the space-separated words.
-func oneOf(name, words string) Capture {
+// OneOf returns a capture that accepts exactly one of the space-separated words.
+func OneOf(name, words string) Capture {
 	return Capture{Name: name, Words: []Vocabulary{closed(words)}}
 }
 

@@ -5,21 +5,19 @@ import (
 	"slices"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
 
-// absenceFact is the fact that a member of the Raft cluster is unreachable. The fact does not say why.
-const absenceFact = "fact:member-away"
-
 // dropExplainedAbsences removes each solution that only reports an unreachable member, if another rule reports the
 // cause. A controller that panicked is then reported once, as a panic.
 func (j *judge) dropExplainedAbsences(all []*finding.Judged) {
-	for i := 0; i < len(all) && len(j.Of(absenceFact)) > 0; i++ {
+	for i := 0; i < len(all) && len(j.Of(fact.MemberAway.ID)) > 0; i++ {
 		c := all[i]
 		removeSolutions(c, func(a *solve.Solution) bool {
-			isAbsence := len(a.Required) > 0 && a.Required[0].Signature == absenceFact
+			isAbsence := len(a.Required) > 0 && a.Required[0].Signature == fact.MemberAway.ID
 			return isAbsence && slices.ContainsFunc(all, func(o *finding.Judged) bool {
 				return o != c && j.explainsAbsence(o, c.ID, a.Required[0])
 			})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -43,7 +44,7 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 		}
 	}
 	slices.SortFunc(x.events, func(a, b interval) int { return a.from.Compare(b.from) })
-	for _, f := range j.Of("fact:restart") {
+	for _, f := range j.Of(fact.Restart.ID) {
 		if !j.isTolerable(f.At, f.LastAt) {
 			continue
 		}
