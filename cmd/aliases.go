@@ -14,7 +14,7 @@ import (
 	"zlog/internal/report/summary"
 	"zlog/internal/share/bundle"
 	"zlog/internal/share/redact"
-	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 const (
@@ -45,7 +45,7 @@ func (e *env) printLegend(r *redact.Redactor, res *diagnosis.Result, mapFile str
 		return
 	}
 	fmt.Fprintf(e.err, "Keep the map private. To restore the names in a reply, paste it into:\n"+
-		"  zlog redact --restore --map %s\n", cmp.Or(rules.ShellQuote(mapFile), "FILE"))
+		"  zlog redact --restore --map %s\n", cmp.Or(fill.ShellQuote(mapFile), "FILE"))
 }
 
 // answerText returns the sentences and commands that a report opens with.

@@ -11,7 +11,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/plan"
-	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // givenInput says how a suggested zlog command reads the input of this run again.
@@ -45,7 +45,7 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		case strings.HasPrefix(path, "-") || slices.ContainsFunc(c.Root().Commands(), isCommand):
 			path = "./" + path
 		}
-		words = append(words, rules.ShellQuote(path))
+		words = append(words, fill.ShellQuote(path))
 	}
 	if all := oneWordFor(paths); all != "" {
 		words = []string{all}
@@ -55,7 +55,7 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	addFlag := func(name string, values ...string) {
 		for _, value := range values {
 			if value != "" {
-				words = append(words, name, rules.ShellQuote(value))
+				words = append(words, name, fill.ShellQuote(value))
 			}
 		}
 	}
@@ -102,7 +102,7 @@ func oneWordFor(paths []string) string {
 	}
 	absolute, _ := filepath.Abs(dir)
 	working, _ := os.Getwd() // the steps write new-logs/ there
-	word := rules.ShellQuote(dir + "/")
+	word := fill.ShellQuote(dir + "/")
 	switch isHidden := strings.HasPrefix(filepath.Base(cleaned[0]), "."); {
 	case word == "" || dir[0] == '-' || isHidden:
 		return ""

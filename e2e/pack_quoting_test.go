@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/testscope"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // payload is the program that the hostile values try to run.
@@ -90,7 +91,7 @@ func TestActions_KeepHostileValuesInert(t *testing.T) {
 			}
 			call := "@" + a.Name + first + strings.Repeat(" {x}", len(a.Args)-1)
 			for _, hostile := range hostileValues {
-				script := rules.FillCommand(call, func(string) string { return hostile })
+				script := fill.Command(call, func(string) string { return hostile })
 				checkInertEverywhere(t, pack, script, hostile)
 			}
 		}

@@ -17,6 +17,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // shellCalls returns the sorted argument lists of the programs that a POSIX shell would run for a command. It runs
@@ -112,7 +113,7 @@ func packStepLists(pack *rules.Set) []stepList {
 }
 
 // expand returns the steps with their recipes expanded. A recipe gets no arguments, as in "zlog rules show".
-func (l stepList) expand(pack *rules.Set, value rules.ValueFunc) []diagnosis.Step {
+func (l stepList) expand(pack *rules.Set, value fill.ValueFunc) []diagnosis.Step {
 	if l.recipe {
 		return pack.Steps([]rules.RemediationStep{{Recipe: l.id}}, value, rules.LineContext{})
 	}
@@ -120,7 +121,7 @@ func (l stepList) expand(pack *rules.Set, value rules.ValueFunc) []diagnosis.Ste
 }
 
 // packCommands returns every command in the pack, with placeholders filled in by value.
-func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCommand {
+func packCommands(t *testing.T, pack *rules.Set, value fill.ValueFunc) []packCommand {
 	t.Helper()
 	var out []packCommand
 	for _, l := range packStepLists(pack) {
@@ -130,7 +131,7 @@ func packCommands(t *testing.T, pack *rules.Set, value rules.ValueFunc) []packCo
 	}
 	for _, d := range pack.Diagnoses {
 		for _, c := range d.Confirm.Get() {
-			command := rules.FillCommand(c.Command, value)
+			command := fill.Command(c.Command, value)
 			out = append(out, packCommand{ruleID: d.ID + ": confirm", readOnly: true, command: pack.DefaultCommand(command), step: diagnosis.Step{Script: command}})
 		}
 	}

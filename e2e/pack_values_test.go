@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // withNamedValue returns a message for a text, in which the verb at an index has a recognizable value.
@@ -38,7 +39,7 @@ func TestTextValues_EachReachesTheAdvice(t *testing.T) {
 				}
 				msg, want := withNamedValue(text, i)
 				value := sig.ValuesIn(&event.Event{Msg: msg})
-				advice := rules.Fill(fmt.Sprint(sig.Meaning.Get(), stepTemplates(sig)), value)
+				advice := fill.Prose(fmt.Sprint(sig.Meaning.Get(), stepTemplates(sig)), value)
 				if checked++; !strings.Contains(advice, want) {
 					t.Errorf("%s: nothing uses %s of %q", sig.ID, name, text.Text)
 				}

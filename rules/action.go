@@ -7,6 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // An Action is something that steps do in a different way in each type of installation, such as restarting a process.
@@ -56,7 +57,7 @@ type actionCall struct {
 
 // parseCall returns the call in a simple command, or nil if it does not start with @.
 func (s *Set) parseCall(command string) *actionCall {
-	words := shellWords(command)
+	words := fill.ShellWords(command)
 	if len(words) == 0 || words[0][0] != '@' {
 		return nil
 	}
@@ -89,7 +90,7 @@ var toRFC3339 = strings.NewReplacer(` UTC`, `:00Z`, " ", "T")
 // expand returns a form of the action with the arguments inserted. Other placeholders remain.
 func (c *actionCall) expand(form string) string {
 	form, merges := strings.CutSuffix(form, mergeStderr) // it must follow the redirection
-	command := replacePlaceholders(form, func(p, name, _ string) string {
+	command := fill.ReplacePlaceholders(form, func(p, name, _ string) string {
 		name, asTime := strings.CutSuffix(name, ".rfc3339")
 		if i := slices.Index(c.action.Args, "..."+name); i >= 0 {
 			return strings.Join(c.args[i:], " ")
@@ -153,7 +154,7 @@ func (s *Set) DefaultCommand(script string) string {
 		return script
 	}
 	var b strings.Builder
-	for command, after := range simpleCommands(script) {
+	for command, after := range fill.SimpleCommands(script) {
 		if call := s.parseCall(command); call != nil && call.isValid() {
 			command = call.expand(call.action.Command)
 		}
@@ -163,8 +164,8 @@ func (s *Set) DefaultCommand(script string) string {
 }
 
 // setScript fills in the script of a step and sets its command.
-func (s *Set) setScript(st *diagnosis.Step, script string, value ValueFunc) {
-	st.Script = FillCommand(script, value)
+func (s *Set) setScript(st *diagnosis.Step, script string, value fill.ValueFunc) {
+	st.Script = fill.Command(script, value)
 	st.Command = s.DefaultCommand(st.Script)
 }
 
@@ -173,7 +174,7 @@ func (c *checker) checkCalls(p position, id, script string) {
 	if !strings.Contains(script, "@") {
 		return
 	}
-	for command := range simpleCommands(withoutPlaceholders(script)) {
+	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(script)) {
 		switch call := c.set.parseCall(command); {
 		case call == nil || call.isValid():
 		case call.action == nil:
@@ -186,9 +187,4 @@ func (c *checker) checkCalls(p position, id, script string) {
 			c.fail(p, id, "wrong arguments for @%s; it takes %v", call.name, call.action.Args)
 		}
 	}
-}
-
-// withoutPlaceholders replaces each placeholder by one word, because its fallback text is not shell syntax.
-func withoutPlaceholders(script string) string {
-	return replacePlaceholders(script, func(_, _, _ string) string { return "x" })
 }

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/fastre"
 	"zlog/internal/base/logic"
 	"zlog/internal/base/textutil"
+	"zlog/rules/fill"
 )
 
 // Cause is a possible cause of a problem, and how to check for it. Without a text, it only names a condition for steps.
@@ -191,7 +192,7 @@ func (l *LineContext) judgeFor(id string, st *RemediationStep) (logic.Truth, Gua
 	}
 	var hosts []string
 	if l.value != nil {
-		hosts = FillRunOn(st.RunOn, l.value, l.Lists).Hosts
+		hosts = fill.RunOn(st.RunOn, l.value, l.Lists).Hosts
 	}
 	return l.judgeShared(id, hosts), Guard{}
 }

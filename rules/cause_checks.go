@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/rules/fill"
 )
 
 var (
@@ -21,10 +22,10 @@ func (l *LineContext) fillChecks(causes []Cause, steps []RemediationStep) {
 			if !blank().MatchString(quoted) || !l.set.isReadOnly(withoutBrackets.Replace(quoted)) {
 				return quoted
 			}
-			used := placeholderNames(strings.Join(stepTexts(steps), " "))
+			used := fill.Names(strings.Join(stepTexts(steps), " "))
 			return blank().ReplaceAllStringFunc(quoted, func(unfilled string) string {
 				name := "." + withoutBrackets.Replace(unfilled)
-				if v := l.valueOrGuess(name); slices.Contains(used, name) && safeWord().MatchString(v) {
+				if v := l.valueOrGuess(name); slices.Contains(used, name) && fill.SafeWord().MatchString(v) {
 					return v
 				}
 				return unfilled

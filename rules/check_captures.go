@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
+	"zlog/rules/fill"
 )
 
 // CaptureWarnings returns the capture names and constant values in the users' rule files that a signature's effect does
@@ -137,7 +138,7 @@ func diagnosisSteps(dg *Diagnosis) []Step {
 
 // diagnosisReferences returns the names in the placeholders, guards and blame of dg.
 func diagnosisReferences(dg *Diagnosis) []string {
-	references := placeholderNames(strings.Join(diagnosisTexts(dg), " "))
+	references := fill.Names(strings.Join(diagnosisTexts(dg), " "))
 	references = append(references, guardedNames(dg.Remedy.Get(), dg.Causes.Get())...)
 	for i := range dg.When {
 		references = append(references, dg.When[i].Blame...)
@@ -156,7 +157,7 @@ func (s *Set) isCaptureUsed(sig *Signature, name string, uses captureUses) bool 
 		texts = append(texts, c.Cause, c.ResolvedMeaning, c.Check, c.Headline)
 	}
 	own := map[string]bool{}
-	addWords(own, placeholderNames(strings.Join(texts, " "))...)
+	addWords(own, fill.Names(strings.Join(texts, " "))...)
 	addWords(own, guardedNames(sig.Steps.Get(), sig.Causes.Get())...)
 	return own[name]
 }

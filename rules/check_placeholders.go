@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/rules/fill"
 )
 
 // suppliedValues are the placeholders that zlog fills in for any rule.
@@ -19,7 +20,7 @@ var suppliedValues = strings.Fields(
 func (s *Set) Misspellings() ValidationErrors {
 	var errs ValidationErrors
 	check := func(p position, id string, known map[string]bool, texts ...string) {
-		for _, name := range placeholderNames(strings.Join(texts, " ")) {
+		for _, name := range fill.Names(strings.Join(texts, " ")) {
 			head, part, _ := strings.Cut(strings.TrimPrefix(name, "."), ".")
 			if known[head+"."] && part != "" { // a match whose captures are all known
 				part, _, _ = strings.Cut(part, ".")

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // A scope holds the names that earlier steps have bound, and that a step may therefore refer to.
@@ -123,15 +124,7 @@ func ReferencedNames(want string) []string {
 	if ref, ok := strings.CutPrefix(want, "$"); ok {
 		return []string{ref}
 	}
-	return placeholderNames(want)
-}
-
-func placeholderNames(text string) []string {
-	var out []string
-	for _, p := range placeholder().FindAllString(text, -1) {
-		out = append(out, strings.Split(placeholderName(p), ",")...)
-	}
-	return out
+	return fill.Names(want)
 }
 
 // checkSamples checks that a built-in signature with conditions has a sample that matches and one that does not.

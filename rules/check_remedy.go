@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // maxRemedySteps limits the steps of a remedy after recipes are expanded. It counts the branches for every version and
@@ -97,7 +98,7 @@ func (c *checker) checkRecipeArgs(p position, id string, r *Recipe, with Terms) 
 	}
 	for _, t := range r.Steps.Get() {
 		for _, text := range stepTexts([]RemediationStep{t}) {
-			for _, name := range placeholderNames(text) {
+			for _, name := range fill.Names(text) {
 				use(name)
 			}
 		}

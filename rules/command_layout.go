@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/rules/fill"
 )
 
 // maxCommandWidth is what an 80-column terminal leaves for the command of a step.
@@ -25,7 +26,7 @@ func LayOutCommand(command string) string {
 	}
 	var b strings.Builder
 	var line []chainLink
-	for call, separator := range simpleCommands(command) {
+	for call, separator := range fill.SimpleCommands(command) {
 		if strings.HasPrefix(call, `: "$`) && separator == " && " {
 			separator = " &&\n"
 		}
@@ -43,8 +44,8 @@ type chainLink struct{ call, separator string }
 
 // hasFreeText reports whether a command has a comment or a here-document, in which && and | are no operators.
 func hasFreeText(command string) bool {
-	for i := range unquoted(command) {
-		if strings.HasPrefix(command[i:], "<<") || command[i] == '#' && !insideWord(command[:i]) {
+	for i := range fill.Unquoted(command) {
+		if strings.HasPrefix(command[i:], "<<") || command[i] == '#' && !fill.InsideWord(command[:i]) {
 			return true
 		}
 	}
@@ -102,7 +103,7 @@ func SimplifyZlogCalls(command string) string {
 // ReplaceZlogArguments replaces some unquoted arguments in each call of zlog.
 func ReplaceZlogArguments(command, arguments, replacement string) string {
 	return editZlogCalls(command, func(call string) string {
-		for i := range unquoted(call) {
+		for i := range fill.Unquoted(call) {
 			if rest, found := strings.CutPrefix(call[i:], " "+arguments); found {
 				return call[:i] + " " + replacement + rest
 			}
@@ -113,7 +114,7 @@ func ReplaceZlogArguments(command, arguments, replacement string) string {
 
 func editZlogCalls(command string, edit func(call string) string) string {
 	var b strings.Builder
-	for call, separator := range simpleCommands(command) {
+	for call, separator := range fill.SimpleCommands(command) {
 		if strings.HasPrefix(strings.TrimPrefix(call, "sudo "), "zlog ") {
 			call = edit(call)
 		}

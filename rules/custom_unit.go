@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // A customUnit is a systemd unit that runs a process in place of the packaged one. The zero value renames nothing.
@@ -31,7 +32,7 @@ func (u customUnit) rename(command string) string {
 	if u.name == "" {
 		return command
 	}
-	command = SetVariables(command, map[string]string{"UNIT": u.name})
+	command = fill.SetVariables(command, map[string]string{"UNIT": u.name})
 	return systemdCall().ReplaceAllStringFunc(command, func(call string) string {
 		words := strings.Split(call, " ")
 		for i, word := range words {

@@ -22,6 +22,6 @@
 //   - Explaining a line: meaning.go, interpret.go, reading.go, component.go, function_name.go.
 //   - Showing why a rule matches: inspect.go, describe.go.
 //   - Selecting causes and steps, and expanding recipes: guard.go, cause.go, step.go, remedy.go, procedure.go.
-//   - Filling in values: fill.go, line_values.go, run_on.go, command.go, command_values.go, shell.go.
+//   - Finding the values that package fill inserts: line_values.go, text_values.go.
 //   - Adapting commands to an installation: installation.go, action.go, host_variables.go.
 package rules

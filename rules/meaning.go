@@ -10,6 +10,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/rules/fill"
 )
 
 // Meaning explains a line by combining its signature with the reason why the operation failed.
@@ -64,7 +65,7 @@ func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
 		at.partial = false
 	}
 	at.Error = ParseFailure(e).Error
-	m := s.Describe(best, reason, at, FirstKnown(match.Capture, best.ValuesIn(e)))
+	m := s.Describe(best, reason, at, fill.FirstKnown(match.Capture, best.ValuesIn(e)))
 	if innermostBug != nil && innermostBug != match && reason == nil {
 		m.Causes = slices.Insert(m.Causes, 0, s.byID[innermostBug.Signature].AsPossibleCause())
 	}
@@ -130,7 +131,7 @@ func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
 
 // Describe combines a signature and a reason, either of which may be nil. Only one of them supplies the steps; see
 // chooseAdviser.
-func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFunc) *Meaning {
+func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.ValueFunc) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info, Narrator: Narrator{Resolved: at.Resolved}}
 	if sig != nil {
 		unit := s.unitIn(sig, at.Text)
@@ -186,9 +187,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value ValueFun
 }
 
 // summarize sets the summary of m: the meaning of its signature, followed by that of a reason, which may be nil.
-func (m *Meaning) summarize(r *Reason, value ValueFunc) {
+func (m *Meaning) summarize(r *Reason, value fill.ValueFunc) {
 	if sig := m.Signature; sig != nil {
-		m.Summary = Fill(m.Narrator.Tell(sig.Meaning.Get(), sig.ResolvedMeaning), value)
+		m.Summary = fill.Prose(m.Narrator.Tell(sig.Meaning.Get(), sig.ResolvedMeaning), value)
 	}
 	if r != nil {
 		m.Summary = strings.TrimSpace(m.Summary + " " + m.Narrator.Tell(r.Meaning.Get(), r.ResolvedMeaning))
@@ -227,7 +228,7 @@ func (s *Set) acts(st RemediationStep) bool {
 }
 
 // ConfirmedCause returns the one of some causes that the logs confirm, or nil.
-func (s *Set) ConfirmedCause(list []Cause, value ValueFunc, at LineContext) *Cause {
+func (s *Set) ConfirmedCause(list []Cause, value fill.ValueFunc, at LineContext) *Cause {
 	at.set, at.value = s, value
 	if confirmed, _ := at.classifyCauses(list); len(confirmed) == 1 {
 		return &confirmed[0]

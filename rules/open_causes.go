@@ -1,13 +1,16 @@
 package rules
 
-import "zlog/internal/base/logic"
+import (
+	"zlog/internal/base/logic"
+	"zlog/rules/fill"
+)
 
 // OpenCauses returns the causes in a list that the logs do not refute, with their placeholders filled in.
-func (s *Set) OpenCauses(list []Cause, value ValueFunc, at LineContext) (open []Cause) {
+func (s *Set) OpenCauses(list []Cause, value fill.ValueFunc, at LineContext) (open []Cause) {
 	at.set = s
 	for _, c := range list {
 		if truth, _ := at.judgeCause(&c); truth != logic.No {
-			open = append(open, Cause{Cause: Fill(c.Cause, value), Check: Fill(c.Check, value)})
+			open = append(open, Cause{Cause: fill.Prose(c.Cause, value), Check: fill.Prose(c.Check, value)})
 		}
 	}
 	return open

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // DocumentationURL is where readers are sent when a procedure cannot be given.
@@ -34,7 +35,7 @@ type Target struct {
 func (t Target) flags() string {
 	var b strings.Builder
 	for _, flag := range (Terms{{"node", t.Node}, {"ziti-version", t.Version}, {"installation", t.Installation.ID()}}) {
-		if word := ShellQuote(flag.Value); word != "" {
+		if word := fill.ShellQuote(flag.Value); word != "" {
 			b.WriteString(" --" + flag.Name + " " + word)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // Recipe is a list of steps that several remedies share.
@@ -73,7 +74,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 		for _, text := range proseOf(st) {
 			*text = stripFallbacks(*text)
 		}
-		place, manner := splitRunOn(st.Machine)
+		place, manner := fill.SplitRunOn(st.Machine)
 		st.SetRunOn(diagnosis.RunOn{Place: stripFallbacks(place), Manner: stripFallbacks(manner)})
 		s.setScript(st, st.Command, noValues)
 	}
@@ -88,9 +89,9 @@ func proseOf(st *diagnosis.Step) []*string {
 // stripFallbacks removes the fallback text from placeholders. An unsupplied recipe parameter becomes its fallback text
 // instead, since its name means nothing outside the recipe.
 func stripFallbacks(text string) string {
-	return replacePlaceholders(text, func(_, name, words string) string {
+	return fill.ReplacePlaceholders(text, func(_, name, words string) string {
 		if name[0] == '.' {
-			return fallbackText(name, words)
+			return fill.FallbackText(name, words)
 		}
 		return "{" + name + "}"
 	})
@@ -142,7 +143,7 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 		s.With.substituteInStep(&st)
 		st.Versions = intersectRanges(s.Versions, st.Versions)
 		// a phrase such as "each of the others" names no member
-		if strings.Contains(st.Member, " ") && !placeholder().MatchString(st.Member) {
+		if strings.Contains(st.Member, " ") && len(fill.Names(st.Member)) == 0 {
 			st.Impact, st.Member = "", ""
 		}
 		// The confirmation at the end of a recipe is that of the plan, so a summary shows it too.
@@ -165,11 +166,11 @@ func (ts Terms) substituteInStep(st *diagnosis.Step) {
 
 // substitute replaces a recipe's placeholders in text with the arguments in ts.
 func (ts Terms) substitute(text string) string {
-	return replacePlaceholders(text, func(_, names, words string) string {
+	return fill.ReplacePlaceholders(text, func(_, names, words string) string {
 		var outer []string
 		for name := range strings.SplitSeq(names, ",") {
 			argument, _ := ts.argument(name)
-			inner := wholePlaceholder(argument)
+			inner := fill.WholePlaceholder(argument)
 			if inner == nil {
 				return argument
 			}
@@ -188,7 +189,7 @@ func (ts Terms) argument(name string) (text string, given bool) {
 		if t.Name == name {
 			return t.Value, true
 		}
-		if inner := wholePlaceholder(t.Value); t.Name == head && inner != nil {
+		if inner := fill.WholePlaceholder(t.Value); t.Name == head && inner != nil {
 			return "{" + strings.ReplaceAll(inner[1], ",", "."+part+",") + "." + part + "}", true
 		}
 	}
@@ -196,10 +197,10 @@ func (ts Terms) argument(name string) (text string, given bool) {
 }
 
 // valuesFrom returns the values of a recipe's placeholders, given those of its caller, which may be nil.
-func (ts Terms) valuesFrom(caller ValueFunc) ValueFunc {
+func (ts Terms) valuesFrom(caller fill.ValueFunc) fill.ValueFunc {
 	return func(name string) string {
 		argument, given := ts.argument(name)
-		inner := wholePlaceholder(argument)
+		inner := fill.WholePlaceholder(argument)
 		switch {
 		case inner == nil:
 			return argument
@@ -211,27 +212,19 @@ func (ts Terms) valuesFrom(caller ValueFunc) ValueFunc {
 }
 
 // listsFrom is valuesFrom for lists of nodes.
-func (ts Terms) listsFrom(caller *LineContext) ListFunc {
+func (ts Terms) listsFrom(caller *LineContext) fill.ListFunc {
 	return func(name string) []string {
 		argument, given := ts.argument(name)
-		inner := wholePlaceholder(argument)
+		inner := fill.WholePlaceholder(argument)
 		if inner == nil || !given || caller.value == nil {
 			return nil
 		}
-		return caller.Lists.first(inner[1], caller.value)
+		return caller.Lists.First(inner[1], caller.value)
 	}
-}
-
-// wholePlaceholder returns the submatches of placeholder if text is exactly one placeholder, or else nil.
-func wholePlaceholder(text string) []string {
-	if m := placeholder().FindStringSubmatch(text); m != nil && m[0] == text {
-		return m
-	}
-	return nil
 }
 
 // Steps returns the steps of a procedure with values filled in, without those that the context rules out.
-func (s *Set) Steps(list []RemediationStep, value ValueFunc, at LineContext) []diagnosis.Step {
+func (s *Set) Steps(list []RemediationStep, value fill.ValueFunc, at LineContext) []diagnosis.Step {
 	at.set, at.value = s, value
 	return at.fillFromLine(at.applicableSteps(list), value)
 }
@@ -243,7 +236,7 @@ func (l *LineContext) applicableSteps(list []RemediationStep) []RemediationStep 
 }
 
 // expandAndFillSteps expands steps and fills in values.
-func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc) []diagnosis.Step {
+func (l *LineContext) expandAndFillSteps(list []RemediationStep, value fill.ValueFunc) []diagnosis.Step {
 	inProse := func(name string) string {
 		isCapture := strings.Contains(name, ".") // the file may be named after {dial.service}
 		if v := value(name); v == "" || v != l.Nameless || isCapture {
@@ -261,13 +254,13 @@ func (l *LineContext) expandAndFillSteps(list []RemediationStep, value ValueFunc
 	for i := range out {
 		st := &out[i]
 		for _, text := range proseOf(st) {
-			*text = Fill(*text, inProse)
+			*text = fill.Prose(*text, inProse)
 		}
-		st.SetRunOn(FillRunOn(st.Machine, value, l.Lists))
-		st.Summary, st.Risk = Fill(st.Summary, inSummary), Fill(st.Risk, inSummary)
+		st.SetRunOn(fill.RunOn(st.Machine, value, l.Lists))
+		st.Summary, st.Risk = fill.Prose(st.Summary, inSummary), fill.Prose(st.Risk, inSummary)
 		l.set.setScript(st, st.Command, value)
 		if st.Member != "" {
-			st.Member = Substitute(st.Member, value.First)
+			st.Member = fill.Substitute(st.Member, value.First)
 			if st.Member == "" { // the member is unknown, and may not be an affected node
 				st.Risky, st.Impact = st.Risky || st.Impact != diagnosis.ImpactStop, ""
 			}

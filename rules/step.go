@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/base/logic"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // A RemediationStep is one step of a procedure, or a reference to a recipe.
@@ -100,7 +101,7 @@ func (s *RemediationStep) appliesAnyRepair() bool {
 	if !s.isFor(AnyCause) || s.Purpose == diagnosis.ToRestore {
 		return false
 	}
-	words := shellWords(withoutPlaceholders(s.Command))
+	words := fill.ShellWords(fill.WithoutPlaceholders(s.Command))
 	return len(words) == 2 && (words[0] == "@start" || words[0] == "@restart")
 }
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"zlog/internal/base/fastre"
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/rules/fill"
 )
 
 // unnamedValue stands in Text.Values for a verb whose value no step needs.
@@ -21,7 +21,7 @@ const (
 
 // ValuesIn returns the values of a record that the texts of sig name, each as both NAME and .NAME. Unlike captures,
 // they are read only from the line that is explained, so they cost nothing while matching and never tell lines apart.
-func (sig *Signature) ValuesIn(e *event.Event) ValueFunc {
+func (sig *Signature) ValuesIn(e *event.Event) fill.ValueFunc {
 	values := map[string]string{}
 	for i := range sig.Texts {
 		t := &sig.Texts[i]
@@ -44,7 +44,7 @@ func (sig *Signature) ValuesIn(e *event.Event) ValueFunc {
 			}
 		}
 	}
-	if host, port := splitEndpoint(values["endpoint"]); host != "" {
+	if host, port := fill.SplitEndpoint(values["endpoint"]); host != "" {
 		values["host"], values["port"] = host, port
 	}
 	return func(name string) string { return values[strings.TrimPrefix(name, ".")] }
@@ -103,18 +103,4 @@ func betweenParts(text string, parts []string) []string {
 		args[i] = text[starts[i]+len(parts[i]) : starts[i+1]]
 	}
 	return args
-}
-
-// urlAuthority matches the scheme, the host and the port of a URL without credentials.
-var urlAuthority = textutil.LazyRegexp(`^([a-z]+)://(\[[^\]]+\]|[^:/@]+)(?::(\d+))?(?:/|$)`)
-
-// splitEndpoint returns the host and the port of a URL or of an address such as tls:host:6262, or "" for both.
-func splitEndpoint(endpoint string) (host, port string) {
-	if m := urlAuthority().FindStringSubmatch(endpoint); m != nil {
-		return strings.Trim(m[2], "[]"), cmp.Or(m[3], map[string]string{"http": "80", "https": "443"}[m[1]])
-	}
-	if m := hostAndPort().FindStringSubmatch(endpoint); m != nil {
-		return strings.Trim(m[1], "[]"), m[2]
-	}
-	return "", ""
 }

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/rules/fill"
 )
 
 // UnitOf returns the packaged systemd unit of a node, from the program that logs one of its lines or else from its
@@ -43,7 +44,7 @@ func (s *Set) unitIn(sig *Signature, text string) string {
 func (s *Set) ZitiUnitIn(text string) string { return s.lineValues.extract(".supervised", text) }
 
 // withLoggedUnit adds to some values the unit that their line names, if any. Only a capture takes precedence.
-func withLoggedUnit(value ValueFunc, unit string) ValueFunc {
+func withLoggedUnit(value fill.ValueFunc, unit string) fill.ValueFunc {
 	return func(name string) string {
 		switch name {
 		case ".unit":
@@ -92,6 +93,6 @@ func (l *LineContext) withoutServiceSteps(steps []RemediationStep) []Remediation
 		return steps
 	}
 	return slices.DeleteFunc(steps, func(st RemediationStep) bool {
-		return textutil.Intersect(placeholderNames(st.Command), []string{".unit", ".datadir"})
+		return textutil.Intersect(fill.Names(st.Command), []string{".unit", ".datadir"})
 	})
 }

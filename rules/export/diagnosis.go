@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // fromDiagnosis returns one rule for each variant of dg. A variant translates exactly if it requires a number of
@@ -273,7 +274,7 @@ func groupIsNeverEmpty(pattern string) bool {
 // fillSummary rewrites the summary's placeholders for the values that a query provides as {node} and {count}. The
 // others are left for the reader to fill in.
 func (er *exportedRule) fillSummary(st *rules.Step) {
-	er.summary = rules.Fill(oneLine(er.summary), func(name string) string {
+	er.summary = fill.Prose(oneLine(er.summary), func(name string) string {
 		switch name {
 		case st.At, "nodes":
 			return "{node}"

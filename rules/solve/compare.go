@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/event"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // A comparison is a parsed where condition: an optional operator and the operand, with references resolved.
@@ -27,7 +28,7 @@ func (s *solver) parseComparison(want string, m *event.Match, a *Solution) compa
 	if ref, ok := strings.CutPrefix(x.want, "$"); ok {
 		x.want = s.resolve(ref, m, a)
 	} else if strings.Contains(x.want, "{") {
-		x.want = rules.Substitute(x.want, func(name string) string { return s.resolve(name, m, a) })
+		x.want = fill.Substitute(x.want, func(name string) string { return s.resolve(name, m, a) })
 	} else {
 		x.list = true
 		return x

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // An enrollee is a kind of entity that enrolls, with the subcommands of "ziti edge" that issue its token.
@@ -62,11 +62,11 @@ func (en enrollee) instruction(kept *Model, e entity, tokenFile string) []string
 	}
 	words := []string{"  ziti edge", subcommand, "-o", tokenFile}
 	if kept.isLogin {
-		words = append(words, "-i", cmp.Or(rules.ShellQuote(kept.name), `"${MY_LOGIN:?the login}"`))
+		words = append(words, "-i", cmp.Or(fill.ShellQuote(kept.name), `"${MY_LOGIN:?the login}"`))
 	}
 	if strings.HasPrefix(operand, "-") {
 		words = append(words, "--")
 	}
-	words = append(words, cmp.Or(rules.ShellQuote(operand), `"${MY_NAME:?its name}"`))
+	words = append(words, cmp.Or(fill.ShellQuote(operand), `"${MY_NAME:?its name}"`))
 	return []string{fmt.Sprintf(sentence, en.noun, e.label()), strings.Join(words, " ")}
 }

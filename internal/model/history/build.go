@@ -19,6 +19,7 @@ import (
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/restarts"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // Input is what a history is built from besides the collected lines.
@@ -174,7 +175,7 @@ func (hist *History) completeInventory() {
 	inv := hist.Inventory
 	for _, node := range hist.View().Nodes {
 		inv.AddNode(inventory.KindOf(node.Kind), node.Name, node.ID)
-		address := rules.ValueFunc(func(name string) string { return map[string]string{"at": node.Address}[name] })
+		address := fill.ValueFunc(func(name string) string { return map[string]string{"at": node.Address}[name] })
 		if host := address.First("at.host"); host != "" && node.ID != "" {
 			inv.Add(rules.Reference{
 				Kind: string(inventory.Controller), ID: node.ID, Host: host, Port: address.First("at.port"),

@@ -15,7 +15,8 @@ var (
 	trouble   = slices.Concat(values("trouble for"), oneOf("over", "yes no"))
 	shortfall = slices.Concat(
 		values("voters gone need refused address members unreachable hung start start-first start-later spare"),
-		oneOf("one-sided", "yes"), oneOf("merely-stopped", "yes"))
+		oneOf("one-sided", "yes"), oneOf("merely-stopped", "yes"), oneOf("all-stopped", "yes"),
+		oneOf("too-few-voters", "yes"))
 	seat = slices.Concat(values("member old other"), oneOf("voter", "true false"),
 		oneOf("non-voter", "yes"), oneOf("leads", "yes"), oneOf("irreplaceable", "yes"))
 	linkOutages = slices.Concat(values("from to times since until for cut"), oneOf("now", "yes no"))

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 var (
@@ -21,7 +21,7 @@ var (
 )
 
 // agree puts the first sentence of a template in the plural, if its subject stands for several nodes.
-func agree(template string, lists rules.ListFunc) string {
+func agree(template string, lists fill.ListFunc) string {
 	m := leadingNodes.FindStringSubmatch(template)
 	if m == nil || len(lists.Of(m[1])) < 2 {
 		return template

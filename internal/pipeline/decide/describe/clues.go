@@ -9,6 +9,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // clueNotes say why a clue is quoted. They claim no cause.
@@ -86,7 +87,7 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	}
 	logged := nodeSubject(c.Scope, line.Node) + " logged this at " + event.TimeOfDay(line.At) + ", " + when + "."
 	meaning := narratorOf(c).Tell(sig.Meaning.Get(), sig.ResolvedMeaning)
-	d.Summary, d.Quotation, d.Aside = textutil.AppendSentence(logged, rules.Fill(meaning, line.Capture)), "", ""
+	d.Summary, d.Quotation, d.Aside = textutil.AppendSentence(logged, fill.Prose(meaning, line.Capture)), "", ""
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
 	subject := func(name string) string {
@@ -95,5 +96,5 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 		}
 		return ""
 	}
-	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: rules.FirstKnown(line.Capture, subject), At: at}
+	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: fill.FirstKnown(line.Capture, subject), At: at}
 }

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // describeFault describes the fault that was inferred for an incident, and reports whether there is one. Its text
@@ -35,7 +36,7 @@ func describeFault(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 		d.Dial = failingAt(d.Dial, fault.Place.Names())
 	}
 	if summary != d.Summary {
-		d.Summary, d.Quotation, d.Aside = upperKind(rules.Fill(agree(summary, faultLists(c)), value)), "", ""
+		d.Summary, d.Quotation, d.Aside = upperKind(fill.Prose(agree(summary, faultLists(c)), value)), "", ""
 	}
 	installation := commonInstallation(nodes, fault.Place.Names()...)
 	at := rules.LineContext{
@@ -111,7 +112,7 @@ func titleByFault(d *diagnosis.Diagnosis, set *rules.Set) {
 
 // faultHeadline returns the headline of the fault behind the incident of c, or "" if there is none, and the values for
 // the rest of its text.
-func faultHeadline(c *finding.Linked) (string, rules.ValueFunc) {
+func faultHeadline(c *finding.Linked) (string, fill.ValueFunc) {
 	fault := c.Incident.Fault
 	if fault == nil || len(fault.Place) == 0 || c.Scope.Rules.FaultText(fault.ID) == nil {
 		return "", nil
@@ -123,7 +124,7 @@ func faultHeadline(c *finding.Linked) (string, rules.ValueFunc) {
 }
 
 // faultLists returns the lists that go with faultValues.
-func faultLists(c *finding.Linked) rules.ListFunc {
+func faultLists(c *finding.Linked) fill.ListFunc {
 	return func(name string) []string {
 		switch fault := c.Incident.Fault; name {
 		case "place", "subject", ".at":

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // maxHeadlineErrorLen is the length beyond which an error is shortened in a headline.
@@ -38,8 +39,8 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Nod
 		return
 	case rules.IsStackDump(ev.Text):
 		if stack := zitiFramePattern().FindStringSubmatch(ev.Text); stack != nil &&
-			!strings.Contains(d.Summary, rules.BareTopFunction(stack[1])) {
-			d.Summary = fmt.Sprintf("The dump shows a goroutine in %s. %s", rules.QualifiedTopFunction(stack[1]),
+			!strings.Contains(d.Summary, fill.BareTopFunction(stack[1])) {
+			d.Summary = fmt.Sprintf("The dump shows a goroutine in %s. %s", fill.QualifiedTopFunction(stack[1]),
 				d.Summary)
 		}
 		return

@@ -6,7 +6,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/finding"
-	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // describeSettled adds what the output of the ziti CLI shows. The text of a confirmed cause replaces the open causes
@@ -21,12 +21,12 @@ func describeSettled(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.
 			continue
 		case text == nil:
 		case !s.Confirmed:
-			d.RuledOut = append(d.RuledOut, diagnosis.RuledOut{ID: text.Label(), Title: rules.Fill(text.Claim, value),
+			d.RuledOut = append(d.RuledOut, diagnosis.RuledOut{ID: text.Label(), Title: fill.Prose(text.Claim, value),
 				Nodes: []string{}, Source: s.Cited[0].Source, Line: s.Cited[0].Line})
 		case text.Headline != "":
 			isTold = true
-			d.Fault, d.Headline, d.Cause = text.Label(), rules.Fill(text.Headline, value), ""
-			d.Summary, d.Quotation, d.Aside = rules.Fill(text.Summary, value), "", ""
+			d.Fault, d.Headline, d.Cause = text.Label(), fill.Prose(text.Headline, value), ""
+			d.Summary, d.Quotation, d.Aside = fill.Prose(text.Summary, value), "", ""
 			d.Alternatives = []diagnosis.AlternativeCause{}
 			advice.Settled = &finding.Procedure{Steps: text.Steps.Get(), Value: value, At: evidenceContext(d, c, nodes)}
 		}

@@ -11,11 +11,12 @@ import (
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // loggedValues returns the values that a signature captures or names in one of its lines. The port of a backend server
 // is the one that was dialed, even if the line shows another.
-func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) rules.ValueFunc {
+func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) fill.ValueFunc {
 	actual := map[string]string{}
 	if port := s.Dials.ActualPort(line); port != "" {
 		server := line.Capture("server")
@@ -25,7 +26,7 @@ func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) rul
 		}
 	}
 	corrected := func(name string) string { return actual[name] }
-	return rules.FirstKnown(corrected, rules.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text))))
+	return fill.FirstKnown(corrected, fill.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text))))
 }
 
 // ownValue returns the "routerId", "datadir" or "configuration" that a node's log states about that node. It returns ""
@@ -59,7 +60,7 @@ func ownValue(c *finding.Linked, name string) string {
 
 // inferredValues returns the values that other lines supply for the read-only commands of c: when it began, the paths
 // of its node, an affected service and identity, and the router or address that it is about, if that is only one.
-func inferredValues(c *finding.Linked) rules.ValueFunc {
+func inferredValues(c *finding.Linked) fill.ValueFunc {
 	return func(name string) string {
 		switch {
 		case name == "time":

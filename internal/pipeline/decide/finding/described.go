@@ -3,6 +3,7 @@ package finding
 import (
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // Described is a finding with its text and evidence, but without steps. It is what package describe returns.
@@ -39,6 +40,6 @@ type Advice struct {
 // A Procedure is the steps of a rule as they are written, with what selects them and fills them in.
 type Procedure struct {
 	Steps []rules.RemediationStep
-	Value rules.ValueFunc
+	Value fill.ValueFunc
 	At    rules.LineContext
 }

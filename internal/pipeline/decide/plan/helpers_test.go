@@ -8,6 +8,7 @@ import (
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 type row = testcase.Row
@@ -108,7 +109,7 @@ func instructions(steps []diagnosis.Step) string {
 	return show(each(steps, func(s diagnosis.Step) any { return s.Do })...)
 }
 
-func runOn(text string) diagnosis.RunOn { return rules.FillRunOn(text, nil, nil) }
+func runOn(text string) diagnosis.RunOn { return fill.RunOn(text, nil, nil) }
 
 // A setup changes a draft before it is edited.
 type setup = func(*draft)

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // takeStepsOfOwner starts the plan with the steps of the one rule that knows most about the cause.
@@ -77,9 +78,9 @@ func (d *draft) takeOwnSteps() {
 		}
 		d.replace(procedure(d.Advice.Subject, own.Steps, own.Value, own.At, d.nodes))
 		for _, check := range c.Rule.Confirm.Get() {
-			check.Script = rules.FillCommand(check.Command, own.Value)
+			check.Script = fill.Command(check.Command, own.Value)
 			check.Command = d.set.DefaultCommand(check.Script)
-			check.Expect = rules.Fill(check.Expect, own.Value)
+			check.Expect = fill.Prose(check.Expect, own.Value)
 			d.Confirm = append(d.Confirm, check)
 		}
 	case finding.Signature:

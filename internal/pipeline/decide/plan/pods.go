@@ -9,7 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/input/evidence"
-	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // fillPodNames completes the commands in the result with the names of the pods that "zlog collect" read.
@@ -127,5 +127,5 @@ func fillVariables(command string, pod evidence.Pod) string {
 	}
 	values := map[string]string{"NAMESPACE": pod.Namespace, "POD": pod.Name, "DEPLOYMENT": pod.Deployment}
 	maps.DeleteFunc(values, func(_, value string) bool { return isUnsafe(value) })
-	return rules.SetVariables(command, values)
+	return fill.SetVariables(command, values)
 }

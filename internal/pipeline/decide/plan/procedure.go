@@ -9,11 +9,12 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
+	"zlog/rules/fill"
 )
 
 // withClusterState adds to value what the cluster's history shows about the controllers that it names, such as
 // {joiner.datadir}.
-func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc {
+func withClusterState(c *finding.Linked, value fill.ValueFunc) fill.ValueFunc {
 	h := c.Scope.History
 	return func(name string) string {
 		if v := cmp.Or(value(name), eachOf(listedMembers(c, name, value))); v != "" {
@@ -31,7 +32,7 @@ func withClusterState(c *finding.Linked, value rules.ValueFunc) rules.ValueFunc 
 }
 
 // splitProperty divides a placeholder such as joiner.datadir into the value of joiner and "datadir".
-func splitProperty(name string, value rules.ValueFunc) (controller, property string) {
+func splitProperty(name string, value fill.ValueFunc) (controller, property string) {
 	dot := strings.LastIndexByte(name, '.')
 	if dot <= 0 {
 		return "", ""
@@ -40,7 +41,7 @@ func splitProperty(name string, value rules.ValueFunc) (controller, property str
 }
 
 // listedMembers returns the controllers that a placeholder lists, if the cluster's history supplies it.
-func listedMembers(c *finding.Linked, name string, value rules.ValueFunc) []string {
+func listedMembers(c *finding.Linked, name string, value fill.ValueFunc) []string {
 	h := c.Scope.History
 	if name == "stopped-voters" {
 		return h.StoppedVoters(c.Nodes)
@@ -65,11 +66,11 @@ func eachOf(names []string) string {
 }
 
 // otherForeign returns the controllers, besides first, that must be reset to keep the data that the rule of c keeps.
-func otherForeign(c *finding.Linked, first string, value rules.ValueFunc) []string {
+func otherForeign(c *finding.Linked, first string, value fill.ValueFunc) []string {
 	if c.Rule == nil {
 		return nil
 	}
-	h, keep := c.Scope.History, rules.Substitute(c.Rule.Keeps, value.First)
+	h, keep := c.Scope.History, fill.Substitute(c.Rule.Keeps, value.First)
 	if keep == "" {
 		return nil
 	}
@@ -78,7 +79,7 @@ func otherForeign(c *finding.Linked, first string, value rules.ValueFunc) []stri
 
 // procedure returns the steps of a diagnosis rule for the versions and the installation of the nodes of c.
 func procedure(
-	c *finding.Linked, list []rules.RemediationStep, value rules.ValueFunc, at rules.LineContext,
+	c *finding.Linked, list []rules.RemediationStep, value fill.ValueFunc, at rules.LineContext,
 	nodes []diagnosis.Node,
 ) []diagnosis.Step {
 	assumed := assumedInstallation(c, nodes)

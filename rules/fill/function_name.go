@@ -1,4 +1,4 @@
-package rules
+package fill
 
 import (
 	"strings"

@@ -1,8 +1,10 @@
-package rules
+// Package fill replaces the placeholders in the prose and the commands of a rule, and quotes values for a shell.
+package fill
 
 import (
 	"cmp"
 	"strings"
+	"unicode"
 
 	"zlog/internal/base/textutil"
 )
@@ -17,9 +19,9 @@ func placeholderName(p string) string {
 	return name
 }
 
-// replacePlaceholders replaces each placeholder in text with the result of with, which receives the whole placeholder,
+// ReplacePlaceholders replaces each placeholder in text with the result of with, which receives the whole placeholder,
 // its names and its fallback text.
-func replacePlaceholders(text string, with func(p, name, words string) string) string {
+func ReplacePlaceholders(text string, with func(p, name, words string) string) string {
 	if strings.IndexByte(text, '{') < 0 { // the common case
 		return text
 	}
@@ -30,9 +32,9 @@ func replacePlaceholders(text string, with func(p, name, words string) string) s
 }
 
 // Substitute replaces each placeholder in text with the result of value, which receives the placeholder's names as
-// written. Unlike Fill, it ignores fallback text.
+// written. Unlike Prose, it ignores fallback text.
 func Substitute(text string, value ValueFunc) string {
-	return replacePlaceholders(text, func(_, name, _ string) string { return value(name) })
+	return ReplacePlaceholders(text, func(_, name, _ string) string { return value(name) })
 }
 
 // A ValueFunc returns the value of a placeholder name, or "" if it is unknown.
@@ -69,7 +71,7 @@ func (value ValueFunc) First(names string) string {
 		if !isHost && !isPort || of == "" { // {.host} is a parameter, not part of an address
 			continue
 		}
-		if host, port := splitEndpoint(value(of)); host != "" {
+		if host, port := SplitEndpoint(value(of)); host != "" {
 			if isPort {
 				return port
 			}
@@ -79,28 +81,60 @@ func (value ValueFunc) First(names string) string {
 	return ""
 }
 
-var hostAndPort = textutil.LazyRegexp(`^(?:[a-z]+:)??(\[.*\]|[^:]+):(\d+)$`) // tls:host:6262, host:6262, [::1]:6262
-
-// Fill replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>. A code span with
+// Prose replaces the placeholders in prose. An unknown value becomes its fallback text or else <name>. A code span with
 // several words may be pasted as a command, so a value in it is quoted, and counts as unknown if it cannot be.
-func Fill(text string, value ValueFunc) string {
+func Prose(text string, value ValueFunc) string {
 	rest, before := text, ""
-	return strings.TrimSpace(replacePlaceholders(text, func(p, name, words string) string {
+	return strings.TrimSpace(ReplacePlaceholders(text, func(p, name, words string) string {
 		skipped, after, _ := strings.Cut(rest, p)
 		rest, before = after, before+skipped
 		v := value.First(name)
 		if strings.Count(before, "`")%2 == 1 && strings.Contains(before[strings.LastIndexByte(before, '`'):], " ") {
 			v = ShellQuote(v)
 		}
-		return cmp.Or(v, fallbackText(name, words))
+		return cmp.Or(v, FallbackText(name, words))
 	}))
 }
 
-// fallbackText returns what prose shows for an unknown value: the given words or else, for link.address, <address>.
-func fallbackText(name, words string) string {
+// FallbackText returns what prose shows for an unknown value: the given words or else, for link.address, <address>.
+func FallbackText(name, words string) string {
 	if words != "" {
 		return words
 	}
 	name, _, _ = strings.Cut(name, ",")
 	return "<" + strings.ReplaceAll(name[strings.LastIndexByte(name, '.')+1:], "-", " ") + ">"
+}
+
+// Lines fills in the lines of a file, and keeps their indentation. A value that could end its line counts as
+// unknown, because the next line would be a setting that a log has chosen.
+func Lines(lines string, value ValueFunc) string {
+	return ReplacePlaceholders(lines, func(_, name, words string) string {
+		v := value.First(name)
+		if v == "" || strings.ContainsFunc(v, func(r rune) bool { return !unicode.IsPrint(r) }) {
+			return FallbackText(name, words)
+		}
+		return v
+	})
+}
+
+// WithoutPlaceholders replaces each placeholder by one word, because its fallback text is not shell syntax.
+func WithoutPlaceholders(script string) string {
+	return ReplacePlaceholders(script, func(_, _, _ string) string { return "x" })
+}
+
+// WholePlaceholder returns the submatches of placeholder if text is exactly one placeholder, or else nil.
+func WholePlaceholder(text string) []string {
+	if m := placeholder().FindStringSubmatch(text); m != nil && m[0] == text {
+		return m
+	}
+	return nil
+}
+
+// Names returns the names in all placeholders of text.
+func Names(text string) []string {
+	var out []string
+	for _, p := range placeholder().FindAllString(text, -1) {
+		out = append(out, strings.Split(placeholderName(p), ",")...)
+	}
+	return out
 }

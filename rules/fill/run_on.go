@@ -1,4 +1,4 @@
-package rules
+package fill
 
 import (
 	"strings"
@@ -19,8 +19,8 @@ func (lists ListFunc) Of(name string) []string {
 	return lists(name)
 }
 
-// first returns the nodes of the name that value.First selects from a comma-separated list.
-func (lists ListFunc) first(names string, value ValueFunc) []string {
+// First returns the nodes of the name that value.First selects from a comma-separated list.
+func (lists ListFunc) First(names string, value ValueFunc) []string {
 	for name := range strings.SplitSeq(names, ",") {
 		if value.First(name) != "" {
 			return lists.Of(name)
@@ -35,19 +35,19 @@ var runOnPlace = textutil.LazyRegexp(`^(?:\{[^{}]*\}|\([^()]*\)|[^,]|,\S|,$)*`)
 // placePart matches a placeholder, or the words between two.
 var placePart = textutil.LazyRegexp(`\{[^{}]*\}|[^{]+`)
 
-// splitRunOn divides the run-on of a rule, such as "{nodes}, as root".
-func splitRunOn(template string) (place, manner string) {
+// SplitRunOn divides the run-on of a rule, such as "{nodes}, as root".
+func SplitRunOn(template string) (place, manner string) {
 	place = runOnPlace().FindString(template)
 	return place, strings.TrimPrefix(template[len(place):], ", ")
 }
 
-// FillRunOn reads the run-on of a rule, and fills in its placeholders. lists may be nil.
-func FillRunOn(template string, value ValueFunc, lists ListFunc) diagnosis.RunOn {
+// RunOn reads the run-on of a rule, and fills in its placeholders. lists may be nil.
+func RunOn(template string, value ValueFunc, lists ListFunc) diagnosis.RunOn {
 	if template == "" {
 		return diagnosis.RunOn{}
 	}
-	place, manner := splitRunOn(template)
-	on := diagnosis.RunOn{Place: Fill(place, value), Manner: Fill(manner, value)}
+	place, manner := SplitRunOn(template)
+	on := diagnosis.RunOn{Place: Prose(place, value), Manner: Prose(manner, value)}
 	for _, part := range placePart().FindAllString(strings.TrimPrefix(place, "on "), -1) {
 		on.Hosts = append(on.Hosts, hostsOf(part, value, lists)...)
 	}
@@ -56,11 +56,11 @@ func FillRunOn(template string, value ValueFunc, lists ListFunc) diagnosis.RunOn
 
 // hostsOf returns the hosts in one part of a place. A value is never divided, since a name may contain any words.
 func hostsOf(part string, value ValueFunc, lists ListFunc) []string {
-	if p := wholePlaceholder(part); p != nil {
-		if nodes := lists.first(p[1], value); len(nodes) > 0 {
+	if p := WholePlaceholder(part); p != nil {
+		if nodes := lists.First(p[1], value); len(nodes) > 0 {
 			return nodes
 		}
-		return []string{Fill(part, value)}
+		return []string{Prose(part, value)}
 	}
 	var hosts []string
 	for words := range strings.SplitSeq(part, " and ") {

@@ -1,4 +1,4 @@
-package rules
+package fill
 
 import (
 	"regexp"
@@ -56,7 +56,7 @@ func hasExpectedForm(v, names, before string) bool {
 		if f.form().MatchString(v) {
 			continue
 		}
-		if f.after != nil && f.after().MatchString(withoutPlaceholders(before)) {
+		if f.after != nil && f.after().MatchString(WithoutPlaceholders(before)) {
 			return false
 		}
 		for name := range strings.SplitSeq(names, ",") {
@@ -68,10 +68,10 @@ func hasExpectedForm(v, names, before string) bool {
 	return true
 }
 
-// safeWord matches a value that needs no quoting. safeQuoted matches one that is inert inside quotes, both to a shell
+// SafeWord matches a value that needs no quoting. safeQuoted matches one that is inert inside quotes, both to a shell
 // and to a ziti filter. innerShell matches a command that evaluates its arguments again.
 var (
-	safeWord   = textutil.LazyRegexp(`^[A-Za-z0-9_./:][A-Za-z0-9_./:@%+=-]*$`)
+	SafeWord   = textutil.LazyRegexp(`^[A-Za-z0-9_./:][A-Za-z0-9_./:@%+=-]*$`)
 	safeQuoted = textutil.LazyRegexp(`^[\p{L}\p{N} _./:%+,=-][\p{L}\p{N} _./:@%+,=-]*$`)
 	innerShell = textutil.LazyRegexp("sh -c|eval|\\$\\(|`")
 )
@@ -92,7 +92,7 @@ const (
 // logs do not always show which shell will run a command, and the two share no way to escape a character.
 func ShellQuote(v string) string {
 	switch {
-	case safeWord().MatchString(v):
+	case SafeWord().MatchString(v):
 		return v
 	// Windows PowerShell does not escape a double quote or a final backslash for the program that it starts. A dollar
 	// sign could be mistaken for one of the variables that are filled in later.

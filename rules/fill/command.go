@@ -1,4 +1,4 @@
-package rules
+package fill
 
 import (
 	"slices"
@@ -7,14 +7,14 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-// FillCommand is like Fill for a shell command. Values come from logs and may be hostile, so each is quoted to remain a
+// Command is like Prose for a shell command. Values come from logs and may be hostile, so each is quoted to remain a
 // single word or part of one. An unknown value becomes a required variable, and the shell runs nothing until it is set:
 //
 //	cluster remove {id|its id}           cluster remove "${MY_ID:?its id}"
 //	stop; cp {dir|the directory} /x      : "${MY_DIR:?the directory}" && stop; cp "${MY_DIR}" /x
 //
 // A value counts as unknown if it cannot be quoted, or does not have the form that is expected in its place.
-func FillCommand(command string, value ValueFunc) string {
+func Command(command string, value ValueFunc) string {
 	var b strings.Builder
 	var required []string // variables to check before the first command
 	compound := isCompound(placeholder().ReplaceAllLiteralString(command, "x"))
@@ -25,7 +25,7 @@ func FillCommand(command string, value ValueFunc) string {
 		last = at[1]
 		m := placeholder().FindStringSubmatch(command[at[0]:at[1]])
 		v := value.First(m[1])
-		looksLikeOption := strings.HasPrefix(v, "-") && !insideWord(b.String())
+		looksLikeOption := strings.HasPrefix(v, "-") && !InsideWord(b.String())
 		switch {
 		case v == "" || looksLikeOption || !hasExpectedForm(v, m[1], command[:at[0]]): // ask for it below
 		case quote == 0 && ShellQuote(v) != "":
@@ -96,9 +96,9 @@ func openQuoteAfter(quote byte, text string) byte {
 	return quote
 }
 
-// insideWord reports whether text appended to before would continue a word. At the start of a word, a value that begins
+// InsideWord reports whether text appended to before would continue a word. At the start of a word, a value that begins
 // with "-" would be taken for an option.
-func insideWord(before string) bool {
+func InsideWord(before string) bool {
 	return before != "" && strings.IndexByte(" \t\n'\"", before[len(before)-1]) < 0
 }
 

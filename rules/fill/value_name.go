@@ -1,4 +1,4 @@
-package rules
+package fill
 
 import (
 	"cmp"
@@ -25,8 +25,8 @@ func variableName(placeholder string) string {
 
 var joinedID = textutil.LazyRegexp(`([a-z]{4})id$`)
 
-// blankFor returns what a read-only command shows in place of a variable: <service-id> for MY_SERVICEID.
-func blankFor(variable string) string {
+// BlankFor returns what a read-only command shows in place of a variable: <service-id> for MY_SERVICEID.
+func BlankFor(variable string) string {
 	name := strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(variable, "MY_"), "_", "-"))
 	if strings.HasSuffix(name, "-datadir") {
 		name = "datadir"

@@ -1,12 +1,12 @@
-package rules
+package fill
 
 import (
 	"iter"
 	"strings"
 )
 
-// unquoted yields the index of each byte of command that is outside quotes and command substitutions, and not escaped.
-func unquoted(command string) iter.Seq[int] {
+// Unquoted yields the index of each byte of command that is outside quotes and command substitutions, and not escaped.
+func Unquoted(command string) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		var open []byte // the characters that close what is open, innermost last
 		for i := 0; i < len(command); i++ {
@@ -31,11 +31,11 @@ func unquoted(command string) iter.Seq[int] {
 	}
 }
 
-// simpleCommands yields each simple command in command, with the separator that follows it.
-func simpleCommands(command string) iter.Seq2[string, string] {
+// SimpleCommands yields each simple command in command, with the separator that follows it.
+func SimpleCommands(command string) iter.Seq2[string, string] {
 	return func(yield func(string, string) bool) {
 		from := 0
-		for i := range unquoted(command) {
+		for i := range Unquoted(command) {
 			isRedirection := i > 0 && command[i-1] == '>' // as in 2>&1
 			isSeparator := strings.IndexByte(";|&\n", command[i]) >= 0 && !isRedirection
 			if i < from || !isSeparator {
@@ -52,11 +52,11 @@ func simpleCommands(command string) iter.Seq2[string, string] {
 	}
 }
 
-// shellWords splits a simple command into words, which keep their quotes.
-func shellWords(command string) []string {
+// ShellWords splits a simple command into words, which keep their quotes.
+func ShellWords(command string) []string {
 	var words []string
 	from := 0
-	for i := range unquoted(command + " ") {
+	for i := range Unquoted(command + " ") {
 		if i == len(command) || command[i] == ' ' {
 			if i > from {
 				words = append(words, command[from:i])

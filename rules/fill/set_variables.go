@@ -1,4 +1,4 @@
-package rules
+package fill
 
 import (
 	"cmp"
@@ -17,7 +17,7 @@ func SetVariables(command string, values map[string]string) string {
 		name := unknownValue().FindStringSubmatch(variable)
 		return values[strings.ToUpper(name[1]+name[2])]
 	}
-	check := variableCheck().FindString(command)
+	check := VariableCheck().FindString(command)
 	command = unknownValue().ReplaceAllStringFunc(command[len(check):], func(variable string) string {
 		return cmp.Or(valueOf(variable), variable)
 	})
@@ -28,3 +28,6 @@ func SetVariables(command string, values map[string]string) string {
 	}
 	return strings.TrimPrefix(check, ": && ") + command
 }
+
+// VariableCheck matches the command with which Command tests the variables of a compound command.
+var VariableCheck = textutil.LazyRegexp(`^:(?: "\$\{[^}]*\}")+ && `)

@@ -1,11 +1,11 @@
-package rules
+package fill
 
 import (
 	"strings"
 	"testing"
 )
 
-func TestFillRunOn(t *testing.T) {
+func TestRunOn(t *testing.T) {
 	value := func(name string) string {
 		return map[string]string{"nodes": "a and 2 others", "node": "sales and marketing, east"}[name]
 	}
@@ -18,11 +18,11 @@ func TestFillRunOn(t *testing.T) {
 		"{x,y|the leader}, as root, once": "the leader; as root, once",
 		"the client and the controller":   "the client|the controller; ",
 	} {
-		on := FillRunOn(template, value, lists)
+		on := RunOn(template, value, lists)
 		if got := strings.Join(on.Hosts, "|") + "; " + on.Manner; got != want {
 			t.Errorf("%q: got %q, want %q", template, got, want)
 		}
-		if got, want := on.String(), Fill(template, value); got != want {
+		if got, want := on.String(), Prose(template, value); got != want {
 			t.Errorf("%q is rendered as %q, want %q", template, got, want)
 		}
 	}
