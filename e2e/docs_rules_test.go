@@ -11,6 +11,8 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event/fact"
+	"zlog/internal/pipeline/decide"
+	"zlog/internal/pipeline/decide/describe"
 	"zlog/rules/export"
 )
 
@@ -134,6 +136,19 @@ func TestRuleDocs_Facts(t *testing.T) {
 		table += fmt.Sprintf("| `%s` | %s | %s |\n", f.Name, f.Says, strings.Join(captures, ", "))
 	}
 	checkPage(t, path, before+table+"\n"+after)
+}
+
+func TestRuleDocs_Placeholders(t *testing.T) {
+	t.Parallel()
+	const path = "docs/design/placeholders.md"
+	page, _, _ := strings.Cut(readText(t, path), "\n## ")
+	for _, ref := range append(decide.Placeholders(), describe.FaultPlaceholders()) {
+		page += "\n## " + ref.Context + "\n\n| Placeholder | Value |\n| --- | --- |\n"
+		for _, entry := range ref.Entries {
+			page += fmt.Sprintf("| `{%s}` | %s |\n", entry.Name, entry.Says)
+		}
+	}
+	checkPage(t, path, page)
 }
 
 func TestRuleDocs_Export(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/pipeline/decide"
 	"zlog/rules"
 )
 
@@ -56,7 +57,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 
 func TestPack_HasNoMisspelledPlaceholders(t *testing.T) {
 	t.Parallel()
-	for _, err := range builtInPack(t).Misspellings() {
+	for _, err := range builtInPack(t).Misspellings(decide.Placeholders()) {
 		t.Error(err)
 	}
 }

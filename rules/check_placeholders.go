@@ -9,15 +9,22 @@ import (
 	"zlog/rules/fill"
 )
 
-// suppliedValues are the placeholders that zlog fills in for any rule.
-var suppliedValues = strings.Fields(
-	"nodes node count duration incident-start incident-end subject peers services servers error by unit peer " +
-		"peer-unit time service router host port name versions newest-version behind missing-members member-losses " +
-		"voter-count nodes-exited backend-server")
+// suppliedNames returns the first part of each placeholder that zlog supplies, such as "node" for {node.datadir}.
+func suppliedNames(contexts []fill.Reference) []string {
+	var names []string
+	for _, context := range contexts {
+		for _, entry := range context.Entries {
+			head, _, _ := strings.Cut(strings.TrimPrefix(entry.Name, "."), ".")
+			textutil.AppendUnique(&names, head)
+		}
+	}
+	return names
+}
 
 // Misspellings returns the placeholders that nothing can fill, and that resemble one that something can. Any other
 // unknown placeholder is a value for the reader to supply. A rule with a misspelling still loads.
-func (s *Set) Misspellings() ValidationErrors {
+func (s *Set) Misspellings(contexts []fill.Reference) ValidationErrors {
+	supplied := suppliedNames(contexts)
 	var errs ValidationErrors
 	check := func(p position, id string, known map[string]bool, texts ...string) {
 		for _, name := range fill.Names(strings.Join(texts, " ")) {
@@ -26,10 +33,10 @@ func (s *Set) Misspellings() ValidationErrors {
 				part, _, _ = strings.Cut(part, ".")
 				head += "." + part
 			}
-			if known[head] || slices.Contains(suppliedValues, head) {
+			if known[head] || slices.Contains(supplied, head) {
 				continue
 			}
-			for _, want := range slices.Concat(textutil.SortedKeys(known), suppliedValues) {
+			for _, want := range slices.Concat(textutil.SortedKeys(known), supplied) {
 				if isTypoOf(head, want) {
 					errs.add(p, id, "unknown placeholder {%s}; did you mean {%s}?",
 						name, strings.Replace(name, head, want, 1))

@@ -13,66 +13,84 @@ import (
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
+	"zlog/rules/fill"
 )
+
+// A repairTarget is a controller that a repair asks about.
+type repairTarget struct {
+	raft  *Raft
+	given string // its name, ID or address
+	node  *nodes.Node
+}
+
+var properties = fill.Table[repairTarget]{
+	Context: "A controller in the steps of a diagnosis",
+	Prefix:  "node.",
+	Rows: []fill.Row[repairTarget]{
+		{Name: "id", Says: "Its Raft ID",
+			Value: func(t repairTarget) string { return t.node.ID }},
+		{Name: "address", Says: "Its Raft address",
+			Value: func(t repairTarget) string { return t.node.Address }},
+		{Name: "datadir", Says: "Its data directory",
+			Value: func(t repairTarget) string { return dataDir(t.node) }},
+		{Name: "stopped", Says: "Its name, if it has stopped",
+			Value: func(t repairTarget) string { return valueIf(t.node.LastPeriod().State.IsDown(), t.node.Name) }},
+		{Name: "leaderless", Says: "Its name, if it was still waiting for an election to succeed",
+			Value: func(t repairTarget) string { return valueIf(endsAsCandidate(t.node), t.node.Name) }},
+		{Name: "listed", Says: "Its ID, if the other controllers list it as a member",
+			Value: repairTarget.listedID},
+		{Name: "removed", Says: "Its ID, if it was removed from the cluster",
+			Value: func(t repairTarget) string {
+				return valueIf(t.raft.IsRemoved(t.node.Name), cmp.Or(t.node.ID, t.node.Name))
+			}},
+		{Name: "other-voters",
+			Says:  "The other voters of the other controllers' cluster, if there are at least two",
+			Value: repairTarget.otherVoters},
+		{Name: "alike-voters",
+			Says:  "The other voters, if they have a leader and none is known to run another version",
+			Value: func(t repairTarget) string { return textutil.And(t.raft.alikeVoters(t.node)) }},
+		{Name: "foreign",
+			Says: "The controllers that it has met and that still have data of their own, if there are at least " +
+				"two",
+			Value: func(t repairTarget) string { return listIfSeveral(t.raft.ForeignTo(t.given)) }},
+		{Name: "writes", Says: "A summary of the Raft entries that it applied",
+			Value: func(t repairTarget) string { return t.raft.WritesBefore(t.given, time.Time{}) }},
+	},
+}
+
+// Properties describes what Property accepts.
+func Properties() fill.Reference { return properties.Reference() }
 
 // Property returns what a repair needs to know about a controller, given by name, ID or address, as of the end of the
 // logs. It returns "" if the logs do not show it, or it does not apply.
-//
-//	id, address   its Raft ID and address
-//	datadir       its data directory
-//	stopped       its name, if it has stopped
-//	leaderless    its name, if it was still waiting for an election to succeed
-//	listed        its ID, if the other controllers list it as a member
-//	removed       its ID, if it was removed from the cluster
-//	other-voters  the voters of the other controllers' cluster, not counting itself, if there are at least two
-//	alike-voters  the other voters, if they have a leader and none is known to run another version
-//	foreign       the controllers that it has met and that still have data of their own, if there are at least two
-//	writes        a summary of the Raft entries that it applied
 func (raft *Raft) Property(controller, property string) string {
-	n := raft.set.Controller(controller)
-	switch property {
-	case "id":
-		return n.ID
-	case "address":
-		return n.Address
-	case "datadir":
-		return dataDir(n)
-	case "stopped":
-		if n.LastPeriod().State.IsDown() {
-			return n.Name
+	return properties.Values(repairTarget{raft, controller, raft.set.Controller(controller)}, nil)(property)
+}
+
+func (t repairTarget) listedID() string {
+	for _, sv := range t.raft.lastMembersWithout(t.node) {
+		if isServer(t.node, sv) {
+			return sv.ID
 		}
-	case "leaderless":
-		if endsAsCandidate(n) {
-			return n.Name
+	}
+	return ""
+}
+
+func (t repairTarget) otherVoters() string {
+	var ids []string
+	for _, sv := range t.raft.lastMembersWithout(t.node) {
+		if sv.Suffrage == diagnosis.Voter && !isServer(t.node, sv) {
+			ids = append(ids, sv.ID)
 		}
-	case "listed":
-		for _, sv := range raft.lastMembersWithout(n) {
-			if isServer(n, sv) {
-				return sv.ID
-			}
-		}
-	case "removed":
-		if raft.IsRemoved(n.Name) {
-			return cmp.Or(n.ID, n.Name)
-		}
-	case "other-voters":
-		var ids []string
-		for _, sv := range raft.lastMembersWithout(n) {
-			if sv.Suffrage == diagnosis.Voter && !isServer(n, sv) {
-				ids = append(ids, sv.ID)
-			}
-		}
-		if len(ids) > 1 {
-			return textutil.And(ids)
-		}
-	case "alike-voters":
-		return textutil.And(raft.alikeVoters(n))
-	case "foreign":
-		if names := raft.ForeignTo(controller); len(names) > 1 {
-			return textutil.And(names)
-		}
-	case "writes":
-		return raft.WritesBefore(controller, time.Time{})
+	}
+	return listIfSeveral(ids)
+}
+
+func listIfSeveral(names []string) string { return valueIf(len(names) > 1, textutil.And(names)) }
+
+func valueIf(applies bool, value string) string {
+	if applies {
+		return value
 	}
 	return ""
 }

@@ -90,11 +90,6 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	d.Summary, d.Quotation, d.Aside = textutil.AppendSentence(logged, fill.Prose(meaning, line.Capture)), "", ""
 	d.Cause, d.Alternatives = "", []diagnosis.AlternativeCause{}
 	at := rules.LineContext{Text: line.Text, Shows: sharedCauses(c)}
-	subject := func(name string) string {
-		if on := c.Incident.CauseOn.Sorted(); name == "subject" && len(on) == 1 && on[0].HasName() {
-			return on[0].Name
-		}
-		return ""
-	}
+	subject := cluePlaceholders.Values(c, nil)
 	advice.Cause = &finding.Procedure{Steps: sig.Steps.Get(), Value: fill.FirstKnown(line.Capture, subject), At: at}
 }

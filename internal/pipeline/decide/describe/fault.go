@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"zlog/internal/base/logic"
@@ -118,25 +117,8 @@ func faultHeadline(c *finding.Linked) (string, fill.ValueFunc) {
 		return "", nil
 	}
 	text := c.Scope.Rules.FaultText(fault.ID)
-	values := faultValues(c)
-	value := func(name string) string { return cmp.Or(values[name], incidentValues(c)(name)) }
+	value := fill.FirstKnown(faultValues(c), incidentValues(c))
 	return fillComplete(pick(c, text.Headline, text.ResolvedHeadline), value, faultLists(c)), value
-}
-
-// faultLists returns the lists that go with faultValues.
-func faultLists(c *finding.Linked) fill.ListFunc {
-	return func(name string) []string {
-		switch fault := c.Incident.Fault; name {
-		case "place", "subject", ".at":
-			if isPlaceUnnamed(c) {
-				return nil
-			}
-			return fault.Place.Names()
-		case "others", "other-nodes":
-			return fault.Others.Names()
-		}
-		return incidentNodes(c, name).Names()
-	}
 }
 
 // isPlaceUnnamed reports whether the fault of c is on the node of the only log, whose name is that of a file.
@@ -156,69 +138,6 @@ func failingAt(dials *diagnosis.DialIncident, place []string) *diagnosis.DialInc
 	cut.Path = slices.Clone(dials.Path[:i+1])
 	cut.Path[i].State = diagnosis.StepFailed
 	return &cut
-}
-
-// faultValues returns the placeholders of the text of a fault.
-func faultValues(c *finding.Linked) map[string]string {
-	fault := c.Incident.Fault
-	ports := map[string]bool{}
-	errors := map[string]int{}
-	values := map[string]string{
-		"place": listNames(fault.Place.Names()), "others": listNames(fault.Others.Names()),
-		"subject": withKinds(c.Scope.Rules, fault.Place), "other-nodes": withKinds(c.Scope.Rules, fault.Others),
-	}
-	if isPlaceUnnamed(c) {
-		values["subject"] = "the " + string(cmp.Or(fault.Place.Sorted()[0].Kind, "node"))
-		if c.Scope.Nodes[0].Kind == diagnosis.Client { // the inventory counts it as a tunneler
-			values["subject"] = "the client"
-		}
-		values["place"] = values["subject"]
-	}
-	place := fault.Place.Sorted()
-	hostDiffers := len(place) == 1 && place[0].Host != "" && place[0].Host != place[0].Name
-	if hostDiffers && !place[0].Logged { // without its log, the reader may not know where it runs
-		values["subject"] += " (" + place[0].Host + ")"
-	}
-	if fault.Trigger != nil {
-		values["time"] = fault.Trigger.At.UTC().Format("15:04")
-		values["proxy"] = fault.Trigger.Capture("proxy")
-	}
-	values[".at"] = values["place"]
-	for _, e := range fault.Edges {
-		if e.Class != "" || len(ports) == 0 {
-			ports[c.Scope.Rules.PortOf(e.Layer)] = true
-		}
-		if e.Reason != nil && e.Class != "" {
-			errors[e.Reason.Summary] += e.Line.Count
-			if e.Class == rules.Trust { // it says why the handshakes fail
-				errors[e.Reason.Summary] += math.MaxInt32
-			}
-		}
-	}
-	values["host"], values["port"] = failingAddress(c.Scope.Rules, fault.Edges)
-	for _, summary := range textutil.SortedKeys(errors) {
-		if errors[summary] > errors[values["error"]] {
-			values["error"] = summary
-		}
-	}
-	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
-		values["error"] = lead.Reason.Summary
-	}
-	if values["port"] != "" {
-		values["address"] = values["host"] + ":" + values["port"]
-	}
-	values["error"] = cmp.Or(values["error"], "no response")
-	values["ports"] = textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
-	values["numbered-ports"] = values["ports"]
-	if values["port"] != "" {
-		values["numbered-ports"] += " (" + values["port"] + ")"
-	}
-	for _, e := range fault.Place.Sorted() {
-		values["host"] = cmp.Or(values["host"], e.Host)
-		values["unit"] = cmp.Or(values["unit"], c.Scope.UnitOf(e.Name, diagnosis.Kind(e.Kind), ""))
-	}
-	values[".unit"] = values["unit"]
-	return values
 }
 
 // failingAddress returns the address that most of some failing connections have. It may have changed as they began.

@@ -88,7 +88,7 @@ func TestFindings_Fault(t *testing.T) {
 	}
 	gone := fault("gone", "c1")
 	value := func(name, log string, options ...option) any {
-		return faultValues(linked(log, append(list(gone), options...)...))[name]
+		return faultValues(linked(log, append(list(gone), options...)...))(name)
 	}
 	at := func(e inventory.Entity) option {
 		return func(c *finding.Linked) { c.Incident.Fault.Place = inventory.NewSet(&e) }

@@ -59,22 +59,28 @@ func markLosses(d *diagnosis.Diagnosis, t *cluster.Trouble) {
 	}
 }
 
-// memberValue returns the placeholders that count the members of a trouble:
-//
-//	missing-members   ctrl3 is stopped and ctrl4 is unreachable
-//	member-losses     ctrl4 became unreachable at 10:39, and ctrl3 shut down at 11:34.
-//	voter-count       2 of 4 voters are missing, and quorum requires 3.
-func memberValue(c *finding.Linked, name string) string {
-	t := c.Trouble()
-	if t == nil {
-		return ""
+// missingMembers says which members of the trouble of c are missing, and in what state.
+func missingMembers(c *finding.Linked) string {
+	if t := c.Trouble(); t != nil {
+		return describeMissing(t.Members, c.Status == diagnosis.Resolved)
 	}
-	past := c.Status == diagnosis.Resolved
+	return ""
+}
+
+// memberLosses says when and how each member of the trouble of c was lost.
+func memberLosses(c *finding.Linked) string {
+	if t := c.Trouble(); t != nil {
+		return describeLosses(t, c.Scope.History.Begin(), c.Status == diagnosis.Resolved)
+	}
+	return ""
+}
+
+// voterCount compares the voters that are left in the trouble of c with the quorum.
+func voterCount(c *finding.Linked) string {
+	t, past := c.Trouble(), c.Status == diagnosis.Resolved
 	switch {
-	case name == "missing-members":
-		return describeMissing(t.Members, past)
-	case name == "member-losses":
-		return describeLosses(t, c.Scope.History.Begin(), past)
+	case t == nil:
+		return ""
 	case t.Witness != nil:
 		return describeShortfall(t, past)
 	case t.Snapshot.HasLeader():

@@ -32,7 +32,7 @@ const stepsDown = "stepped-down 20.1; became-candidate 20.2 30 1;"
 
 func TestMemberValue(t *testing.T) {
 	value := func(name, log string, options ...option) string {
-		return mentioned(memberValue(linked("failed 0", append(list(inNetwork(log), asRule("away")), options...)...), name))
+		return mentioned(placeholderValues(linked("failed 0", append(list(inNetwork(log), asRule("away")), options...)...))(name))
 	}
 	inTurn, together := ledByC1(3)+refuses("c3", "10")+refuses("c2", "20")+stepsDown, ledByC1(3)+refuses("c3", "20")+refuses("c2", "20")+stepsDown
 	const stopped = "started@c3 0 id=c3; stopping@c3 20; stopped@c3 20;"
@@ -123,8 +123,8 @@ func TestDescribeSides(t *testing.T) {
 
 func TestVersionValues(t *testing.T) {
 	behind := func(version string) string {
-		values := versionValues(linked("failed 5", withHistory("started 0 id=c1 version=v1.10.0; started@c2 0 id=c2 version="+version)))
-		return show(values["newest-version"], values["behind"])
+		c := linked("failed 5", withHistory("started 0 id=c1 version=v1.10.0; started@c2 0 id=c2 version="+version))
+		return show(newestVersion(c), controllersBehind(c))
 	}
 	check(t, []row{{"an older version", behind("v1.9.0"), "v1.10.0 c2"}, {"the same", behind("v1.10.0"), ""}, {"an unknown one", behind(""), ""}})
 }

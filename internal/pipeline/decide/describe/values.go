@@ -3,12 +3,12 @@ package describe
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/input/inventory"
+	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -29,76 +29,51 @@ func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) fil
 	return fill.FirstKnown(corrected, fill.FirstKnown(line.Capture, sig.ValuesIn(finding.Parse(line.Text))))
 }
 
-// ownValue returns the "routerId", "datadir" or "configuration" that a node's log states about that node. It returns ""
-// unless c has only one node, since a step might otherwise be run on another.
-func ownValue(c *finding.Linked, name string) string {
-	h := c.Scope.History
-	if len(c.Nodes) != 1 || h.Node(c.Nodes[0]) == nil {
+// ownNode returns the node of c. It returns nil unless c has only one, since a step might otherwise be run on another.
+func ownNode(c *finding.Linked) *nodes.Node {
+	if len(c.Nodes) != 1 {
+		return nil
+	}
+	return c.Scope.History.Node(c.Nodes[0])
+}
+
+func ownDataDir(c *finding.Linked) string {
+	if n := ownNode(c); n != nil {
+		return c.Scope.History.Property(n.Name, "datadir")
+	}
+	return ""
+}
+
+func ownRouterID(c *finding.Linked) string {
+	// A repair may re-enroll that router. The lines of a controller that embeds one can be about any router.
+	if n := ownNode(c); n != nil && n.StatesRouterID && !n.HasController {
+		return n.RouterID
+	}
+	return ""
+}
+
+func ownEndpointsFile(c *finding.Linked) string {
+	n := ownNode(c)
+	if n == nil {
 		return ""
 	}
-	switch n := h.Node(c.Nodes[0]); name {
-	case "datadir":
-		return h.Property(n.Name, name)
-	case "routerId":
-		// A repair may re-enroll that router. The lines of a controller that embeds one can be about any router.
-		if n.StatesRouterID && !n.HasController {
-			return n.RouterID
-		}
-	case "endpointsFile":
-		for _, m := range slices.Backward(c.Scope.Matches) {
-			if m.Node == n.Name && m.Capture(name) != "" {
-				return m.Capture(name)
-			}
-		}
-	case "configuration":
-		if run := n.LastLifetime(); run != nil && run.StartLine() != nil {
-			return c.Scope.Rules.ConfigurationIn(run.StartLine().Text)
+	for _, m := range slices.Backward(c.Scope.Matches) {
+		if file := m.Capture("endpointsFile"); m.Node == n.Name && file != "" {
+			return file
 		}
 	}
 	return ""
 }
 
-// inferredValues returns the values that other lines supply for the read-only commands of c: when it began, the paths
-// of its node, an affected service and identity, and the router or address that it is about, if that is only one.
-func inferredValues(c *finding.Linked) fill.ValueFunc {
-	return func(name string) string {
-		switch {
-		case name == "time":
-			return event.JournalTime(c.From.Add(-time.Minute))
-		case name == "configuration", name == "datadir":
-			if c.Signature == nil || c.Scope.Rules.MayRelay(c.Signature) { // the step may be for another host
-				return ""
-			}
-			return ownValue(c, name)
-		case c.Incident == nil:
-			return ""
-		}
-		lead := c.Incident.Lead()
-		var values []string
-		switch name {
-		case "service":
-			values = lead.Targets.OfKind(inventory.Service).Names()
-			if len(values) == 0 {
-				values = c.Incident.Services.Names()
-			}
-			values = values[:min(len(values), 1)] // they fail for one reason, so any of them will do
-		case "identity":
-			values = failingIdentities(c)
-			values = values[:min(len(values), 1)]
-		case "router":
-			values = lead.Targets.OfKind(inventory.Router).Names()
-		case "host", "port", "name":
-			for _, e := range lead.Edges {
-				if e.Port != "" {
-					values = append(values, map[string]string{"host": e.Host, "name": e.Host, "port": e.Port}[name])
-				}
-			}
-		}
-		if values = slices.Compact(values); len(values) != 1 {
-			return ""
-		}
-		return values[0]
+func ownConfiguration(c *finding.Linked) string {
+	n := ownNode(c)
+	if n == nil {
+		return ""
 	}
+	if run := n.LastLifetime(); run != nil && run.StartLine() != nil {
+		return c.Scope.Rules.ConfigurationIn(run.StartLine().Text)
+	}
+	return ""
 }
 
 // startupLines is how many of a tunneler's first lines are searched for the name of its identity.

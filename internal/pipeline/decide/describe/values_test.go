@@ -40,7 +40,7 @@ func TestOwnValue(t *testing.T) {
 		c := linked("failed@r1 0", withHistory("up@r1 0"))
 		n := c.Scope.History.Node("r1")
 		n.RouterID, n.StatesRouterID, n.HasController = "abc", true, hasController
-		return ownValue(c, "routerId")
+		return ownRouterID(c)
 	}
 	check(t, []row{
 		{"the directory of the only node", dataDir("failed 1"), "/data"},
@@ -69,7 +69,7 @@ func TestIncidentNodes_PeersThatAreStillDown(t *testing.T) {
 		}
 		c := linked(log, inNetwork(log), incident())
 		c.Incident.Status = status
-		return incidentNodes(c, "peers").Names()
+		return incidentPeers(c).Names()
 	}
 	check(t, []row{
 		{"one is back", peers(diagnosis.Ongoing, "r1"), "[r2]"},

@@ -10,28 +10,42 @@ import (
 	"zlog/rules"
 )
 
-// versionValues returns the placeholders about the versions of the controllers: which one runs where and, if several
-// are known, the newest one and the controllers that are not known to run it.
-func versionValues(c *finding.Linked) map[string]string {
+// controllerVersions returns the known versions of the controllers, newest first, and the controllers that run each.
+func controllerVersions(c *finding.Linked) (newestFirst []string, runOn map[string][]string) {
 	versionOf := c.Scope.History.ControllerVersions()
-	runOn := map[string][]string{}
-	names := textutil.SortedKeys(versionOf)
-	for _, name := range names {
+	runOn = map[string][]string{}
+	for _, name := range textutil.SortedKeys(versionOf) {
 		if version := versionOf[name]; version != "" {
 			runOn[version] = append(runOn[version], name)
 		}
 	}
-	newestFirst := slices.SortedFunc(maps.Keys(runOn), func(a, b string) int { return rules.CompareVersions(b, a) })
+	return slices.SortedFunc(maps.Keys(runOn), func(a, b string) int { return rules.CompareVersions(b, a) }), runOn
+}
+
+// listVersions says which version runs on which controllers.
+func listVersions(c *finding.Linked) string {
+	versions, runOn := controllerVersions(c)
 	var parts []string
-	for _, version := range newestFirst {
+	for _, version := range versions {
 		parts = append(parts, version+" on "+listNames(runOn[version]))
 	}
-	values := map[string]string{"versions": strings.Join(parts, "; ")}
-	if len(newestFirst) < 2 {
-		return values
+	return strings.Join(parts, "; ")
+}
+
+// newestVersion returns the newest version of the controllers, or "" unless several are known.
+func newestVersion(c *finding.Linked) string {
+	if versions, _ := controllerVersions(c); len(versions) > 1 {
+		return versions[0]
 	}
-	behind := slices.DeleteFunc(names, func(name string) bool { return versionOf[name] == newestFirst[0] })
-	values["newest-version"] = newestFirst[0]
-	values["behind"] = listNames(behind)
-	return values
+	return ""
+}
+
+// controllersBehind names the controllers that are not known to run newestVersion.
+func controllersBehind(c *finding.Linked) string {
+	newest, versionOf := newestVersion(c), c.Scope.History.ControllerVersions()
+	if newest == "" {
+		return ""
+	}
+	isCurrent := func(name string) bool { return versionOf[name] == newest }
+	return listNames(slices.DeleteFunc(textutil.SortedKeys(versionOf), isCurrent))
 }

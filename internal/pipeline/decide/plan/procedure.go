@@ -1,81 +1,13 @@
 package plan
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
-	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
 )
-
-// withClusterState adds to value what the cluster's history shows about the controllers that it names, such as
-// {joiner.datadir}.
-func withClusterState(c *finding.Linked, value fill.ValueFunc) fill.ValueFunc {
-	h := c.Scope.History
-	return func(name string) string {
-		if v := cmp.Or(value(name), eachOf(listedMembers(c, name, value))); v != "" {
-			return v
-		}
-		switch controller, property := splitProperty(name, value); {
-		case controller == "":
-			return ""
-		case property == "earlier-writes":
-			return h.WritesBefore(controller, cmp.Or(h.JoinedAt(c.Nodes), c.From.Time))
-		default:
-			return h.Property(controller, property)
-		}
-	}
-}
-
-// splitProperty divides a placeholder such as joiner.datadir into the value of joiner and "datadir".
-func splitProperty(name string, value fill.ValueFunc) (controller, property string) {
-	dot := strings.LastIndexByte(name, '.')
-	if dot <= 0 {
-		return "", ""
-	}
-	return value(name[:dot]), name[dot+1:]
-}
-
-// listedMembers returns the controllers that a placeholder lists, if the cluster's history supplies it.
-func listedMembers(c *finding.Linked, name string, value fill.ValueFunc) []string {
-	h := c.Scope.History
-	if name == "stopped-voters" {
-		return h.StoppedVoters(c.Nodes)
-	}
-	switch controller, property := splitProperty(name, value); {
-	case controller == "":
-	case property == "other-foreign":
-		return otherForeign(c, controller, value)
-	case property == "stopped-foreign":
-		isRunning := func(name string) bool { return h.Property(name, "stopped") == "" }
-		return slices.DeleteFunc(otherForeign(c, controller, value), isRunning)
-	}
-	return nil
-}
-
-// eachOf names the hosts of a step that must be done on all of them.
-func eachOf(names []string) string {
-	if len(names) > 1 {
-		return "each of " + textutil.And(names)
-	}
-	return strings.Join(names, "")
-}
-
-// otherForeign returns the controllers, besides first, that must be reset to keep the data that the rule of c keeps.
-func otherForeign(c *finding.Linked, first string, value fill.ValueFunc) []string {
-	if c.Rule == nil {
-		return nil
-	}
-	h, keep := c.Scope.History, fill.Substitute(c.Rule.Keeps, value.First)
-	if keep == "" {
-		return nil
-	}
-	return slices.DeleteFunc(h.ForeignTo(keep), func(name string) bool { return name == h.Controller(first).Name })
-}
 
 // procedure returns the steps of a diagnosis rule for the versions and the installation of the nodes of c.
 func procedure(

@@ -1,0 +1,183 @@
+package describe
+
+import (
+	"cmp"
+	"math"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+	"zlog/rules/fill"
+)
+
+// A faultContext is a finding whose incident has a fault, and the address that most of its connections fail to reach.
+type faultContext struct {
+	*finding.Linked
+	fault      *finding.Fault
+	host, port string
+}
+
+var faultPlaceholders = fill.Table[faultContext]{
+	Context: "A fault in `pack/shared/network.yaml`",
+	Rows: []fill.Row[faultContext]{
+		{Name: "place", Says: "The nodes at fault",
+			Value: faultContext.place,
+			List:  faultContext.placeNames},
+		{Name: ".at", Says: "The same as `{place}`",
+			Value: faultContext.place,
+			List:  faultContext.placeNames},
+		{Name: "subject", Says: "The nodes at fault, with their kinds",
+			Value: faultContext.subject,
+			List:  faultContext.placeNames},
+		{Name: "others", Says: "Their peers",
+			Value: func(c faultContext) string { return listNames(c.otherNames()) },
+			List:  faultContext.otherNames},
+		{Name: "other-nodes", Says: "Their peers, with their kinds",
+			Value: func(c faultContext) string { return withKinds(c.Scope.Rules, c.fault.Others) },
+			List:  faultContext.otherNames},
+		{Name: "time", Says: "When the node logged the fault",
+			Value: faultContext.triggerTime},
+		{Name: "proxy", Says: "The proxy that the node named then",
+			Value: faultContext.proxy},
+		{Name: "error", Says: "The most frequent error",
+			Value: faultContext.mainError},
+		{Name: "address", Says: "The address that fails",
+			Value: faultContext.address},
+		{Name: "host", Says: "The host of that address, or else of a node at fault",
+			Value: faultContext.failingHost},
+		{Name: "port", Says: "The port of that address",
+			Value: func(c faultContext) string { return c.port }},
+		{Name: "ports", Says: "The ports involved, by their purpose",
+			Value: faultContext.ports},
+		{Name: "numbered-ports", Says: "The same, with the port number",
+			Value: faultContext.numberedPorts},
+		{Name: "unit", Says: "The systemd unit of a node at fault",
+			Value: faultContext.unit},
+		{Name: ".unit", Says: "The same as `{unit}`",
+			Value: faultContext.unit},
+	},
+}
+
+// faultValues returns the placeholders of the text of a fault.
+func faultValues(c *finding.Linked) fill.ValueFunc {
+	host, port := failingAddress(c.Scope.Rules, c.Incident.Fault.Edges)
+	return faultPlaceholders.Values(faultContext{c, c.Incident.Fault, host, port}, nil)
+}
+
+// faultLists returns the lists that go with faultValues and incidentValues.
+func faultLists(c *finding.Linked) fill.ListFunc {
+	return faultPlaceholders.Lists(faultContext{Linked: c, fault: c.Incident.Fault}, incidentLists(c))
+}
+
+func (c faultContext) placeNames() []string {
+	if isPlaceUnnamed(c.Linked) {
+		return nil
+	}
+	return c.fault.Place.Names()
+}
+
+func (c faultContext) otherNames() []string { return c.fault.Others.Names() }
+
+func (c faultContext) place() string {
+	if !isPlaceUnnamed(c.Linked) {
+		return listNames(c.fault.Place.Names())
+	}
+	if c.Scope.Nodes[0].Kind == diagnosis.Client { // the inventory counts it as a tunneler
+		return "the client"
+	}
+	return "the " + string(cmp.Or(c.fault.Place.Sorted()[0].Kind, "node"))
+}
+
+func (c faultContext) subject() string {
+	subject := withKinds(c.Scope.Rules, c.fault.Place)
+	if isPlaceUnnamed(c.Linked) {
+		subject = c.place()
+	}
+	place := c.fault.Place.Sorted()
+	hostDiffers := len(place) == 1 && place[0].Host != "" && place[0].Host != place[0].Name
+	if hostDiffers && !place[0].Logged { // without its log, the reader may not know where it runs
+		subject += " (" + place[0].Host + ")"
+	}
+	return subject
+}
+
+func (c faultContext) triggerTime() string {
+	if c.fault.Trigger == nil {
+		return ""
+	}
+	return c.fault.Trigger.At.UTC().Format("15:04")
+}
+
+func (c faultContext) proxy() string {
+	if c.fault.Trigger == nil {
+		return ""
+	}
+	return c.fault.Trigger.Capture("proxy")
+}
+
+// mainError returns the most frequent error. An error of trust takes precedence, since it says why handshakes fail.
+func (c faultContext) mainError() string {
+	const silence = "no response"
+	if lead := c.Incident.Lead(); lead.Class == rules.Trust && lead.Reason != nil && !lead.Own {
+		return cmp.Or(lead.Reason.Summary, silence)
+	}
+	weights := map[string]int{}
+	for _, e := range c.fault.Edges {
+		if e.Reason == nil || e.Class == "" {
+			continue
+		}
+		weights[e.Reason.Summary] += e.Line.Count
+		if e.Class == rules.Trust {
+			weights[e.Reason.Summary] += math.MaxInt32
+		}
+	}
+	heaviest := ""
+	for _, summary := range textutil.SortedKeys(weights) {
+		if weights[summary] > weights[heaviest] {
+			heaviest = summary
+		}
+	}
+	return cmp.Or(heaviest, silence)
+}
+
+func (c faultContext) address() string {
+	if c.port == "" {
+		return ""
+	}
+	return c.host + ":" + c.port
+}
+
+func (c faultContext) failingHost() string {
+	host := c.host
+	for _, e := range c.fault.Place.Sorted() {
+		host = cmp.Or(host, e.Host)
+	}
+	return host
+}
+
+func (c faultContext) ports() string {
+	ports := map[string]bool{}
+	for _, e := range c.fault.Edges {
+		if e.Class != "" || len(ports) == 0 {
+			ports[c.Scope.Rules.PortOf(e.Layer)] = true
+		}
+	}
+	return textutil.And(textutil.SortedKeys(ports)) + textutil.Plural(len(ports), " port", " ports")
+}
+
+func (c faultContext) numberedPorts() string {
+	if c.port == "" {
+		return c.ports()
+	}
+	return c.ports() + " (" + c.port + ")"
+}
+
+func (c faultContext) unit() string {
+	for _, e := range c.fault.Place.Sorted() {
+		if unit := c.Scope.UnitOf(e.Name, diagnosis.Kind(e.Kind), ""); unit != "" {
+			return unit
+		}
+	}
+	return ""
+}

@@ -1,0 +1,97 @@
+package describe
+
+import (
+	"slices"
+
+	"zlog/internal/input/inventory"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules/fill"
+)
+
+var inferredPlaceholders = fill.Table[*finding.Linked]{
+	Context: "A read-only command, if its line lacks the value",
+	Prefix:  ".",
+	Rows: []fill.Row[*finding.Linked]{
+		{Name: "time", Says: "A minute before the finding began, for `journalctl`",
+			Value: journalStart},
+		{Name: "configuration", Says: "The configuration file of the only affected node",
+			Value: unlessRelayed(ownConfiguration)},
+		{Name: "datadir", Says: "The data directory of the only affected node",
+			Value: unlessRelayed(ownDataDir)},
+		{Name: "service", Says: "An affected service",
+			Value: anyOf(failingServices)},
+		{Name: "identity", Says: "An affected identity",
+			Value: anyOf(failingIdentities)},
+		{Name: "router", Says: "The router that cannot be reached, if there is only one",
+			Value: soleOf(targetRouters)},
+		{Name: "host", Says: "The host that cannot be reached, if there is only one",
+			Value: soleOf(targetHosts)},
+		{Name: "name", Says: "The same as `{.host}`",
+			Value: soleOf(targetHosts)},
+		{Name: "port", Says: "The port that cannot be reached, if there is only one",
+			Value: soleOf(targetPorts)},
+	},
+}
+
+// inferredValues returns the values that other lines supply for the read-only commands of c.
+func inferredValues(c *finding.Linked) fill.ValueFunc { return inferredPlaceholders.Values(c, nil) }
+
+// unlessRelayed withholds a path of the node that logged a line if the step may be for another host.
+func unlessRelayed(path func(*finding.Linked) string) func(*finding.Linked) string {
+	return func(c *finding.Linked) string {
+		if c.Signature == nil || c.Scope.Rules.MayRelay(c.Signature) {
+			return ""
+		}
+		return path(c)
+	}
+}
+
+// anyOf selects the first of an incident's subjects. They fail for one reason, so any of them will do.
+func anyOf(subjects func(*finding.Linked) []string) func(*finding.Linked) string {
+	return soleOf(func(c *finding.Linked) []string {
+		all := subjects(c)
+		return all[:min(len(all), 1)]
+	})
+}
+
+// soleOf selects an incident's subject, unless it has several.
+func soleOf(subjects func(*finding.Linked) []string) func(*finding.Linked) string {
+	return func(c *finding.Linked) string {
+		if c.Incident == nil {
+			return ""
+		}
+		if all := slices.Compact(subjects(c)); len(all) == 1 {
+			return all[0]
+		}
+		return ""
+	}
+}
+
+func failingServices(c *finding.Linked) []string {
+	if names := c.Incident.Lead().Targets.OfKind(inventory.Service).Names(); len(names) > 0 {
+		return names
+	}
+	return c.Incident.Services.Names()
+}
+
+func targetRouters(c *finding.Linked) []string {
+	return c.Incident.Lead().Targets.OfKind(inventory.Router).Names()
+}
+
+func targetHosts(c *finding.Linked) (hosts []string) {
+	for _, e := range c.Incident.Lead().Edges {
+		if e.Port != "" {
+			hosts = append(hosts, e.Host)
+		}
+	}
+	return hosts
+}
+
+func targetPorts(c *finding.Linked) (ports []string) {
+	for _, e := range c.Incident.Lead().Edges {
+		if e.Port != "" {
+			ports = append(ports, e.Port)
+		}
+	}
+	return ports
+}

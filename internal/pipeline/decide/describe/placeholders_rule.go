@@ -1,0 +1,116 @@
+package describe
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules/fill"
+)
+
+var rulePlaceholders = fill.Table[*finding.Linked]{
+	Context: "A diagnosis",
+	Rows: []fill.Row[*finding.Linked]{
+		{Name: "nodes", Says: "The affected nodes",
+			Value: func(c *finding.Linked) string { return textutil.And(c.Nodes) },
+			List:  func(c *finding.Linked) []string { return c.Nodes }},
+		{Name: "count", Says: "The number of matches of all steps on all nodes",
+			Value: func(c *finding.Linked) string { return strconv.Itoa(c.Count) }},
+		{Name: "nodes-exited", Says: "\"ctrl1 exited\" or, in a slow crash loop, \"ctrl1 keeps exiting\"",
+			Value: nodesExited},
+		{Name: "incident-start", Says: "A minute before the finding began, for `journalctl`",
+			Value: journalStart},
+		{Name: "incident-end", Says: "A minute after the finding ended, for `journalctl`",
+			Value: func(c *finding.Linked) string { return event.JournalTime(c.Until.Add(time.Minute)) }},
+		{Name: "duration", Says: "How long the finding lasted",
+			Value: findingDuration},
+		{Name: "versions", Says: "Which version runs on which controllers",
+			Value: unlessBound("versions", listVersions)},
+		{Name: "newest-version", Says: "The newest version of the controllers, if their versions differ",
+			Value: unlessBound("newest-version", newestVersion)},
+		{Name: "behind", Says: "The controllers that are not known to run the newest version",
+			Value: unlessBound("behind", controllersBehind)},
+		{Name: "node.routerId", Says: "The router ID of the only affected node",
+			Value: ownRouterID},
+		{Name: "dial.services", Says: "All services whose dials fail for the same reason",
+			Value: dialedServices},
+		{Name: "dial.client", Says: "The client whose dials fail",
+			Value: unlessBound("dial.client", onlyDialer)},
+		{Name: "backend-server", Says: "The failing backend server, if several outages are concurrent",
+			Value: backendServer},
+		{Name: "missing-members", Says: "For a cluster: \"ctrl3 is stopped and ctrl4 is unreachable\"",
+			Value: missingMembers},
+		{Name: "member-losses", Says: "For a cluster: \"ctrl3 shut down at 11:34.\"",
+			Value: memberLosses},
+		{Name: "voter-count", Says: "For a cluster: \"2 of 4 voters are missing, and quorum requires 3.\"",
+			Value: voterCount},
+	},
+}
+
+var labelPlaceholders = fill.Table[*diagnosis.Evidence]{
+	Context: "The labels of a diagnosis",
+	Rows: []fill.Row[*diagnosis.Evidence]{
+		{Name: "by", Says: "The node that logged the labeled line",
+			Value: func(e *diagnosis.Evidence) string { return e.Node }},
+	},
+}
+
+// placeholderValues returns the values that the text of a rule may refer to.
+func placeholderValues(c *finding.Linked) fill.ValueFunc {
+	return rulePlaceholders.Values(c, func(name string) string {
+		value := c.Scope.Value(name, c.Best)
+		if step, isCount := strings.CutSuffix(name, ".count"); isCount && value == "" {
+			return countLines(c, step)
+		}
+		return value
+	})
+}
+
+// placeholderLists returns the lists that go with placeholderValues.
+func placeholderLists(c *finding.Linked) fill.ListFunc {
+	return rulePlaceholders.Lists(c, c.Best.List)
+}
+
+// unlessBound prefers the value that the rule itself binds to name.
+func unlessBound(name string, value func(*finding.Linked) string) func(*finding.Linked) string {
+	return func(c *finding.Linked) string {
+		if bound := c.Scope.Value(name, c.Best); bound != "" {
+			return bound
+		}
+		return value(c)
+	}
+}
+
+func nodesExited(c *finding.Linked) string {
+	if inc := c.Incident; inc != nil && inc.Crashes > 0 {
+		return nodeSubject(c.Scope, inc.CrashingNode) + " keeps exiting"
+	}
+	return nodeSubject(c.Scope, textutil.And(c.Nodes)) + " exited"
+}
+
+func journalStart(c *finding.Linked) string { return event.JournalTime(c.From.Add(-time.Minute)) }
+
+func findingDuration(c *finding.Linked) string {
+	if c.Until.After(c.From.Time) {
+		return textutil.Duration(c.Until.Sub(c.From.Time))
+	}
+	return c.Scope.Value("duration", c.Best)
+}
+
+func dialedServices(c *finding.Linked) string {
+	if all := affectedServices(c); c.Origin != nil && len(all) > 1 { // they fail for one reason
+		return listNames(all)
+	}
+	return c.Scope.Value("dial.services", c.Best)
+}
+
+func onlyDialer(c *finding.Linked) string {
+	if c.Incident == nil || len(c.Incident.Dialers) != 1 {
+		return ""
+	}
+	return strings.Join(provenIdentities(c, c.Incident.Dialers), "")
+}

@@ -1,0 +1,112 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+	"zlog/internal/model/cluster"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules/fill"
+)
+
+var stepPlaceholders = fill.Table[*finding.Linked]{
+	Context: "The steps of a diagnosis",
+	Rows: []fill.Row[*finding.Linked]{
+		{Name: "stopped-voters", Says: "The other voters that are stopped",
+			Value: func(c *finding.Linked) string { return eachOf(stoppedVoters(c)) },
+			List:  stoppedVoters},
+	},
+}
+
+// A namedController is a controller that a placeholder names, and the other values of its finding.
+type namedController struct {
+	*finding.Linked
+	name  string
+	value fill.ValueFunc
+}
+
+var joinPlaceholders = fill.Table[namedController]{
+	Context: "A controller that joined with data of its own",
+	Prefix:  "node.",
+	Rows: []fill.Row[namedController]{
+		{Name: "earlier-writes", Says: "What it wrote before it joined",
+			Value: namedController.earlierWrites},
+		{Name: "other-foreign", Says: "The other controllers to reset, given the rule's `keeps`",
+			Value: func(c namedController) string { return eachOf(c.others()) },
+			List:  namedController.others},
+		{Name: "stopped-foreign", Says: "Those of them that are stopped",
+			Value: func(c namedController) string { return eachOf(c.stoppedOthers()) },
+			List:  namedController.stoppedOthers},
+	},
+}
+
+// Placeholders returns the placeholders that this stage supplies to the steps of a diagnosis.
+func Placeholders() []fill.Reference {
+	return []fill.Reference{stepPlaceholders.Reference(), cluster.Properties(), joinPlaceholders.Reference()}
+}
+
+// withClusterState adds to value what the cluster's history shows about the controllers that it names, such as
+// {joiner.datadir}.
+func withClusterState(c *finding.Linked, value fill.ValueFunc) fill.ValueFunc {
+	return fill.FirstKnown(value, stepPlaceholders.Values(c, func(name string) string {
+		controller, property := splitProperty(name, value)
+		if controller == "" {
+			return ""
+		}
+		fromHistory := func(property string) string { return c.Scope.History.Property(controller, property) }
+		return joinPlaceholders.Values(namedController{c, controller, value}, fromHistory)(property)
+	}))
+}
+
+// listedMembers returns the controllers that a placeholder lists, if the cluster's history supplies it.
+func listedMembers(c *finding.Linked, name string, value fill.ValueFunc) []string {
+	if controller, property := splitProperty(name, value); controller != "" {
+		return joinPlaceholders.Lists(namedController{c, controller, value}, nil)(property)
+	}
+	return stepPlaceholders.Lists(c, nil)(name)
+}
+
+func stoppedVoters(c *finding.Linked) []string { return c.Scope.History.StoppedVoters(c.Nodes) }
+
+func (c namedController) earlierWrites() string {
+	h := c.Scope.History
+	return h.WritesBefore(c.name, cmp.Or(h.JoinedAt(c.Nodes), c.From.Time))
+}
+
+func (c namedController) others() []string { return otherForeign(c.Linked, c.name, c.value) }
+
+func (c namedController) stoppedOthers() []string {
+	isRunning := func(name string) bool { return c.Scope.History.Property(name, "stopped") == "" }
+	return slices.DeleteFunc(c.others(), isRunning)
+}
+
+// splitProperty divides a placeholder such as joiner.datadir into the value of joiner and "datadir".
+func splitProperty(name string, value fill.ValueFunc) (controller, property string) {
+	dot := strings.LastIndexByte(name, '.')
+	if dot <= 0 {
+		return "", ""
+	}
+	return value(name[:dot]), name[dot+1:]
+}
+
+// eachOf names the hosts of a step that must be done on all of them.
+func eachOf(names []string) string {
+	if len(names) > 1 {
+		return "each of " + textutil.And(names)
+	}
+	return strings.Join(names, "")
+}
+
+// otherForeign returns the controllers, besides first, that must be reset to keep the data that the rule of c keeps.
+func otherForeign(c *finding.Linked, first string, value fill.ValueFunc) []string {
+	if c.Rule == nil {
+		return nil
+	}
+	h, keep := c.Scope.History, fill.Substitute(c.Rule.Keeps, value.First)
+	if keep == "" {
+		return nil
+	}
+	return slices.DeleteFunc(h.ForeignTo(keep), func(name string) bool { return name == h.Controller(first).Name })
+}
