@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/rules/fill"
@@ -50,7 +51,7 @@ func acceptedCaptures(sig *Signature) map[string]effect.Capture {
 	var list []effect.Capture
 	if sig.Effect != "" {
 		list = sig.Effect.Captures()
-	} else if slices.ContainsFunc(sig.Capture, func(c Capture) bool { return c.Name == effect.ConnectionType }) {
+	} else if slices.ContainsFunc(sig.Capture, func(c Capture) bool { return c.Name == capture.ConnectionType }) {
 		list = effect.ConnectionCaptures
 	}
 	byName := map[string]effect.Capture{}

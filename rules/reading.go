@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -26,14 +27,14 @@ func (s *Set) Read(m *event.Match) Reading {
 	r.Reason, _, _ = s.findReason(low)
 	r.Phrase = errorPhrase(sig, r.Reason, m.Text, low)
 	r.Message = messageKey(sig, m, append(findMentions(s.network.Quoted, m.Text), r.References...))
-	if captured := m.Capture("error"); captured != "" {
+	if captured := m.Capture(capture.Error); captured != "" {
 		r.Reason = s.InnermostReason(captured)
 	}
 	return r
 }
 
 // subjectCaptures name what a line is about, although no Reference may.
-var subjectCaptures = []string{"member", "peer", "command", "leader", "version"}
+var subjectCaptures = []string{capture.Member, capture.Peer, capture.Command, capture.Leader, capture.Version}
 
 // messageKey returns Reading.Message for a line with some references. sig may be nil.
 func messageKey(sig *Signature, m *event.Match, refs []Reference) uint64 {

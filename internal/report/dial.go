@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/report/summary"
 )
 
@@ -129,7 +130,7 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 		return fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
 	case d.Unknown:
 		return fmt.Sprintf("Service %q does not appear in these logs", d.Service)
-	case d.Status == diagnosis.NoDials, d.Why == "not-caught":
+	case d.Status == diagnosis.NoDials, d.Why == dialreason.NotCaught:
 		return "The logs show no dials " + subject
 	case d.Status == diagnosis.DialsOutdated:
 		return "No dial " + subject + " since " + t.dialTime(d.LastAttempt)

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/rules"
 )
@@ -74,7 +75,7 @@ func (l *Logs) Node(name string) diagnosis.Node { return l.nodes[name] }
 
 // Peer returns the name of the node that a line is about, or "" if it names no known node.
 func (l *Logs) Peer(m *event.Match) string {
-	return cmp.Or(l.NodeName(m.Capture("address")), l.NodeName(m.Capture("peer")))
+	return cmp.Or(l.NodeName(m.Capture(capture.Address)), l.NodeName(m.Capture(capture.Peer)))
 }
 
 // Times returns the sorted times of the lines that match the signatures in ids, grouped by the SubjectKey of their

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/rules"
 )
@@ -52,7 +53,7 @@ func (s *Store) roleOf(line []*event.Match) role {
 	for _, m := range line {
 		r := failure
 		switch {
-		case m.Effect == effect.Dial && m.Capture("went") != "ok":
+		case m.Effect == effect.Dial && m.Capture(capture.Went) != "ok":
 			return dialFailure
 		case m.Effect == effect.Dial:
 			r = dialSuccess
@@ -78,30 +79,32 @@ func (s *Store) roleOf(line []*event.Match) role {
 func changesState(m *event.Match) bool { return m.Effect != "" && m.Effect != effect.ConnectionBroke }
 
 // inKey reports whether a capture of m distinguishes series at a level of detail.
-func (s *Store) inKey(m *event.Match, capture string, level detail) bool {
+func (s *Store) inKey(m *event.Match, key string, level detail) bool {
 	if IsTraced(m) {
-		return inTracedKey(capture, level)
+		return inTracedKey(key, level)
 	}
-	switch capture {
-	case "error":
+	switch key {
+	case capture.Error:
 		return level < subjectOnly
-	case "index", "elapsed", "previous", "next", "terminatorId", "circuitId", "connId", "token",
-		"marker", "attempt", "attemptNumber": // new in every line
-		return s.traits.IsSubject(m.Signature, capture)
-	case "peer", "routerId", "ctrlId", "service", "serviceId", rules.HarmlessCapture:
+	case capture.Index, capture.Elapsed, capture.Previous, capture.Next, capture.TerminatorIDField,
+		capture.CircuitIDField, capture.ConnIDField, capture.Token, capture.Marker, capture.Attempt,
+		capture.AttemptNumber: // new in every line
+		return s.traits.IsSubject(m.Signature, key)
+	case capture.Peer, capture.RouterIDField, capture.CtrlIDField, capture.Service, capture.ServiceIDField,
+		rules.HarmlessCapture:
 		return true
-	case "address", "id", "member", "leader", "servers":
+	case capture.Address, capture.ID, capture.Member, capture.Leader, capture.Servers:
 		if changesState(m) {
 			return true
 		}
 	}
-	return level == allCaptures || s.traits.IsSubject(m.Signature, capture)
+	return level == allCaptures || s.traits.IsSubject(m.Signature, key)
 }
 
 // inTracedKey is inKey for a traced match.
-func inTracedKey(capture string, level detail) bool {
-	identifiesDial := capture == "circuit" || capture == "conn" || capture == "socket"
-	return !identifiesDial && (capture != "error" || level < subjectOnly)
+func inTracedKey(key string, level detail) bool {
+	identifiesDial := key == capture.Circuit || key == capture.Conn || key == capture.Socket
+	return !identifiesDial && (key != capture.Error || level < subjectOnly)
 }
 
 // stateKey returns the part of its node's present state that a series defines, or "" if it defines none.
@@ -112,16 +115,17 @@ func (of *series) stateKey() string {
 			effect.BecameFollower, effect.BecameCandidate, effect.SteppedDown, effect.ElectionWon,
 			effect.MembersChanged, effect.Stopping, effect.Stopped, effect.Waiting, effect.ReadOnly, effect.ReadWrite,
 			effect.PeerConnected:
-			return string(m.Effect) + m.Capture("peer") + m.Capture("address")
+			return string(m.Effect) + m.Capture(capture.Peer) + m.Capture(capture.Address)
 		case effect.DialName, effect.DialChange:
-			if kind := m.Capture("connection-type"); kind != "" && m.Capture("state") != "" {
-				return kind + " " + m.Capture("origin") + " " + cmp.Or(m.Capture("channel"), m.Capture("remote"))
+			if kind := m.Capture(capture.ConnectionType); kind != "" && m.Capture(capture.State) != "" {
+				return kind + " " + m.Capture(capture.Origin) + " " +
+					cmp.Or(m.Capture(capture.Channel), m.Capture(capture.Remote))
 			}
 			if m.Effect == effect.DialName {
 				return strconv.Itoa(int(of.number))
 			}
 		}
-		if m.Capture("servers") != "" {
+		if m.Capture(capture.Servers) != "" {
 			return m.Signature
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 )
 
 // A message is a set of signatures that match one line together.
@@ -70,7 +71,7 @@ func (s *Store) seriesOf(l *Log, line []*event.Match) *series {
 			continue
 		}
 		of := &series{message: msg, number: uint32(len(l.series)), role: s.roleOf(line), model: cloneLine(line, "")}
-		of.routine = of.role <= success || of.role == networkState && line[0].Capture("state") == "up"
+		of.routine = of.role <= success || of.role == networkState && line[0].Capture(capture.State) == "up"
 		for _, m := range of.model {
 			m.Captures = slices.DeleteFunc(m.Captures, func(c event.Field) bool { return !s.inKey(m, c.Key, level) })
 		}
@@ -98,7 +99,7 @@ func (s *Store) seriesKey(line []*event.Match, level detail) (key, signatures []
 		for i := range m.Captures {
 			switch c := &m.Captures[i]; {
 			case traced && !inTracedKey(c.Key, level), !traced && !s.inKey(m, c.Key, level):
-			case c.Key == "error":
+			case c.Key == capture.Error:
 				key = appendInnermost(append(key, 0), c.Value)
 			default:
 				key = append(append(append(append(key, 0), c.Key...), 0), c.Value...)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -39,7 +40,7 @@ func CircuitKey(m *event.Match) uint64 {
 	if m.Effect != effect.Dial {
 		return 0
 	}
-	id := cmp.Or(m.Capture("circuit"), m.Capture("socket"))
+	id := cmp.Or(m.Capture(capture.Circuit), m.Capture(capture.Socket))
 	if id == "" {
 		return 0
 	}

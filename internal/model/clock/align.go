@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/intake"
 	"zlog/internal/model/raftlog"
@@ -343,7 +344,7 @@ func voteTimes(a, b *intake.Writer, what effect.Effect) []time.Time {
 		if m.Effect != what || len(out) >= raftlog.MaxClues {
 			continue
 		}
-		if what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture("address")] == b.ID {
+		if what != effect.VoteRefused || b.ID != "" && peerIDs[m.Capture(capture.Address)] == b.ID {
 			out = append(out, m.Time)
 		}
 	}
@@ -357,8 +358,8 @@ func peerIDsByAddress(log *intake.Writer) map[string]string {
 		if m.Effect != effect.PeerConnected {
 			continue
 		}
-		if address := m.Capture("address"); address != "" && ids[address] == "" {
-			ids[address] = m.Capture("peer")
+		if address := m.Capture(capture.Address); address != "" && ids[address] == "" {
+			ids[address] = m.Capture(capture.Peer)
 		}
 	}
 	return ids

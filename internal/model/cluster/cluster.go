@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
@@ -116,7 +117,7 @@ func (raft *Raft) addParticipationFacts(n *nodes.Node) {
 		case effect.BecameLeader:
 			report("led", m)
 		case effect.BecameFollower, effect.LostLeader:
-			if m.Capture("leader") != "" {
+			if m.Capture(capture.Leader) != "" {
 				report("followed", m)
 			}
 		case effect.LogShort, effect.Replicating, effect.MemberAdded, effect.AppendRejected, effect.VoteRefused,
@@ -136,7 +137,7 @@ func (raft *Raft) addParticipationFacts(n *nodes.Node) {
 		case m.Effect == effect.Replicating && raft.set.PeerOf(m) == n:
 			report("replicated", m)
 			return
-		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture("leader") == n.ID:
+		case m.Effect == effect.BecameFollower && n.ID != "" && m.Capture(capture.Leader) == n.ID:
 			report("led", m)
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/intake"
@@ -76,7 +77,7 @@ const applyResultDelay = time.Second
 func (raft *Raft) addApplyDisagreementFacts() {
 	failed := map[uint64]*event.Match{} // the first failure at each index
 	for _, m := range raft.set.Significant {
-		if i := raftlog.ParseIndex(m.Capture("index")); m.Effect == effect.ApplyFailed && i > 0 {
+		if i := raftlog.ParseIndex(m.Capture(capture.Index)); m.Effect == effect.ApplyFailed && i > 0 {
 			failed[i] = cmp.Or(failed[i], m)
 		}
 	}
@@ -96,7 +97,7 @@ func (raft *Raft) addApplyDisagreementFacts() {
 				}
 				reported[n.Name] = true
 				captures := nodes.Fields("index", strconv.Itoa(int(a.Index)), "other", n.Name,
-					"error", failure.Capture("error"))
+					"error", failure.Capture(capture.Error))
 				at := event.Later(failure.At, a.At().Add(-n.Offset))
 				raft.set.AddFact(fact.ApplyDisagreement, failure.Node, at, captures, failure)
 			}
@@ -118,7 +119,7 @@ func (raft *Raft) Bootstraps() []*event.Match {
 				shown = m
 			case effect.Configured:
 				// After a restart, the member list of a controller that has stayed alone is the only trace.
-				if members := raftlog.ParseServers(m.Capture("servers")); shown == nil && len(members) == 1 &&
+				if members := raftlog.ParseServers(m.Capture(capture.Servers)); shown == nil && len(members) == 1 &&
 					members[0].ID == n.ID {
 					shown = m
 				}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/clock"
@@ -81,13 +82,13 @@ func previousExitInGap(n *nodes.Node, at time.Time) bool {
 // data directory was restored from an older copy.
 func (raft *Raft) addRollbackFact(n *nodes.Node) {
 	for _, m := range n.Significant {
-		last := raftlog.ParseIndex(m.Capture("last"))
+		last := raftlog.ParseIndex(m.Capture(capture.Last))
 		if m.Effect != effect.LogShort || last == 0 { // an empty log is reported as blank-again
 			continue
 		}
 		had, known := n.LastIndex(m.At.Add(-time.Second))
 		if started := lastRestartBefore(n, m.At); known && started != nil && had > last+raftlog.MinMissingEntries {
-			captures := nodes.Fields("last", m.Capture("last"), "had", strconv.Itoa(int(had)))
+			captures := nodes.Fields("last", m.Capture(capture.Last), "had", strconv.Itoa(int(had)))
 			raft.set.AddFact(fact.RolledBack, n.Name, m.At, captures, m, started)
 			return
 		}

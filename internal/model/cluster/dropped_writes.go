@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
@@ -47,10 +48,10 @@ func (raft *Raft) compareRestoredIndex(n *nodes.Node, restore, loaded *event.Mat
 			next = at
 		}
 	}
-	if applied == 0 || raftlog.ParseIndex(loaded.Capture("index")) <= applied {
+	if applied == 0 || raftlog.ParseIndex(loaded.Capture(capture.Index)) <= applied {
 		return
 	}
-	captures := nodes.Fields("index", loaded.Capture("index"), "applied", strconv.FormatUint(applied, 10))
+	captures := nodes.Fields("index", loaded.Capture(capture.Index), "applied", strconv.FormatUint(applied, 10))
 	raft.set.AddFact(fact.IndexAhead, n.Name, loaded.At, captures, loaded, restore)
 	if !next.IsZero() {
 		raft.set.AddFact(fact.IndexPassed, n.Name, next, nil)

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
@@ -22,14 +23,15 @@ func (raft *Raft) appearsToHaveExited(id string, at time.Time) bool {
 	lost := at
 	for _, m := range raft.set.SignificantBetween(at.Add(-raftlog.MaxDetectionTime), at.Add(raftlog.MaxDetectionTime)) {
 		switch {
-		case m.Effect == effect.LostLeader && m.Capture("leader") == id && m.At.Before(lost):
+		case m.Effect == effect.LostLeader && m.Capture(capture.Leader) == id && m.At.Before(lost):
 			lost = m.At
-		case raftlog.IsConnectionRefused(m) && (m.Capture("peer") == id || raft.memberIDAt(m.Capture("address")) == id):
+		case raftlog.IsConnectionRefused(m) &&
+			(m.Capture(capture.Peer) == id || raft.memberIDAt(m.Capture(capture.Address)) == id):
 			return true
 		}
 	}
 	for _, m := range raft.set.SignificantBetween(lost.Add(-raftlog.MaxDetectionTime), lost.Add(-time.Second)) {
-		disconnected := m.Effect == effect.PeerDisconnected && m.Capture("peer") == id
+		disconnected := m.Effect == effect.PeerDisconnected && m.Capture(capture.Peer) == id
 		if disconnected && m.At.Before(lost.Add(-time.Second)) && lost.Sub(m.At) < raftlog.MaxDetectionTime {
 			return true
 		}

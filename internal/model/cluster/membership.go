@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/raftlog"
@@ -22,16 +23,16 @@ type Membership struct {
 // is none, and for each process that started without Raft's lines, as after an upgrade to 2.1.
 func (raft *Raft) collectMemberships() {
 	hasRaftList := slices.ContainsFunc(raft.set.Significant, func(m *event.Match) bool {
-		return len(raftlog.ParseServers(m.Capture("servers"))) > 0
+		return len(raftlog.ParseServers(m.Capture(capture.Servers))) > 0
 	})
 	lacksRaftLines := map[string]bool{} // by node, for its current process
 	for _, m := range raft.set.Significant {
 		if raftlog.OpensStorage(m.Effect) {
 			lacksRaftLines[m.Node] = m.Effect == effect.StorageOpened
 		}
-		list := m.Capture("servers")
+		list := m.Capture(capture.Servers)
 		if list == "" && (!hasRaftList || lacksRaftLines[m.Node]) {
-			list = m.Capture("list")
+			list = m.Capture(capture.List)
 		}
 		if servers := raftlog.ParseServers(list); len(servers) > 0 {
 			raft.addMemberships(Membership{m.At, m.Node, servers, m})
@@ -55,7 +56,7 @@ func (raft *Raft) indexMemberships() {
 	type list struct{ node, servers string }
 	known := map[list]bool{}
 	for _, m := range raft.Memberships {
-		l := list{m.Node, m.Match.Capture("servers") + m.Match.Capture("list")}
+		l := list{m.Node, m.Match.Capture(capture.Servers) + m.Match.Capture(capture.List)}
 		if known[l] {
 			continue
 		}
@@ -98,15 +99,15 @@ func (raft *Raft) HaveInteracted(a, b *nodes.Node) bool {
 	}
 	names := func(n, o *nodes.Node) bool {
 		for _, m := range n.Matches {
-			for _, k := range []string{"peer", "member", "leader"} {
+			for _, k := range []string{capture.Peer, capture.Member, capture.Leader} {
 				if v := m.Capture(k); v != "" && v == o.ID {
 					return true
 				}
 			}
-			if v := m.Capture("address"); v != "" && v == o.Address {
+			if v := m.Capture(capture.Address); v != "" && v == o.Address {
 				return true
 			}
-			for _, sv := range raftlog.ParseServers(m.Capture("servers")) {
+			for _, sv := range raftlog.ParseServers(m.Capture(capture.Servers)) {
 				if sv.ID == o.ID || sv.Address != "" && sv.Address == o.Address {
 					return true
 				}
@@ -157,9 +158,9 @@ func (raft *Raft) MissingMembers() []MissingMember {
 	for _, m := range raft.set.Significant {
 		switch m.Effect {
 		case effect.PeerConnected:
-			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected to this controller")
+			add(m.Capture(capture.Peer), m.Capture(capture.Address), m.Node+" was connected to this controller")
 		case effect.BecameFollower:
-			add(m.Capture("leader"), "", m.Node+" followed this controller as leader")
+			add(m.Capture(capture.Leader), "", m.Node+" followed this controller as leader")
 		}
 	}
 	return out

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/connection"
@@ -111,7 +112,7 @@ func (o *Outage) LooksLikeRestartOf(n *nodes.Node) bool {
 
 // EndsInTimeout reports whether the last connection attempt in s timed out.
 func EndsInTimeout(s *health.Span) bool {
-	return len(s.Attempts) > 0 && s.Attempts[len(s.Attempts)-1].Capture("why") == "timeout"
+	return len(s.Attempts) > 0 && s.Attempts[len(s.Attempts)-1].Capture(capture.Why) == "timeout"
 }
 
 // minDialTimeout is the shortest time that a dial takes to time out.
@@ -182,8 +183,8 @@ func (raft *Raft) replayPeerLines(n *nodes.Node) health.Spans {
 		if raftStates[m.Effect] == "" {
 			continue
 		}
-		id := cmp.Or(m.Capture("peer"), m.Capture("leader"))
-		address := m.Capture("address")
+		id := cmp.Or(m.Capture(capture.Peer), m.Capture(capture.Leader))
+		address := m.Capture(capture.Address)
 		if mb := raft.roster.find("", address); mb != nil && (id == "" || strings.Contains(id, ":")) {
 			if id = cmp.Or(mb.id, id); id == "" && mb.node == nil {
 				id = mb.name
@@ -218,7 +219,7 @@ func (raft *Raft) findOutages(n *nodes.Node, spans health.Spans) []*Outage {
 		first := s.Attempts[0]
 		o := &Outage{
 			Span: s, Node: n,
-			peer: raft.set.Node(s.Peer), ID: s.Instance, Address: first.Capture("address"), From: first.At,
+			peer: raft.set.Node(s.Peer), ID: s.Instance, Address: first.Capture(capture.Address), From: first.At,
 			errors: map[string]int{},
 		}
 		for _, m := range s.Attempts {
@@ -238,8 +239,8 @@ func (o *Outage) addFailure(m *event.Match) {
 	if len(o.Evidence) < 8 {
 		o.Evidence = append(o.Evidence, m)
 	}
-	name := m.Capture("error-name")
-	switch m.Capture("why") {
+	name := m.Capture(capture.ErrorName)
+	switch m.Capture(capture.Why) {
 	case "timeout":
 		o.timeouts += m.Count
 		name = cmp.Or(name, "timeout")
@@ -320,7 +321,7 @@ func (raft *Raft) outageResolved(o *Outage) bool {
 
 func (raft *Raft) peerRemovedOrSeenLater(o *Outage) bool {
 	namesPeer := func(m *event.Match) bool {
-		return m.Capture("peer") == o.ID || o.Address != "" && m.Capture("address") == o.Address
+		return m.Capture(capture.Peer) == o.ID || o.Address != "" && m.Capture(capture.Address) == o.Address
 	}
 	if raft.IsRemoved(o.ID) {
 		return true
@@ -330,7 +331,7 @@ func (raft *Raft) peerRemovedOrSeenLater(o *Outage) bool {
 		case m.At.Before(o.To):
 		case raftlog.ShowsPeerContact(m) && namesPeer(m):
 			return true
-		case m.Effect == effect.BecameFollower && m.Capture("leader") == o.ID:
+		case m.Effect == effect.BecameFollower && m.Capture(capture.Leader) == o.ID:
 			return true
 		}
 	}

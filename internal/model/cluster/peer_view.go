@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/connection"
@@ -107,7 +108,7 @@ func (raft *Raft) firstContactLoss(o, n *nodes.Node, after, until time.Time) *ev
 		if m.At.Before(after.Add(-time.Second)) || m.At.After(until) {
 			continue
 		}
-		if m.Effect == effect.LostLeader && m.Capture("leader") == n.ID {
+		if m.Effect == effect.LostLeader && m.Capture(capture.Leader) == n.ID {
 			return m
 		}
 		if raftlog.ShowsLostContact(m) && raft.set.PeerOf(m) == n {

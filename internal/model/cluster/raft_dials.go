@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -23,7 +24,7 @@ const maxRedialPause = 90 * time.Second
 
 // isRaftDial reports whether m shows that Raft itself failed to reach an address.
 func isRaftDial(m *event.Match) bool {
-	return m.Effect == effect.Unreachable && m.Capture("caller") == "raft" && m.Capture("address") != ""
+	return m.Effect == effect.Unreachable && m.Capture(capture.Caller) == "raft" && m.Capture(capture.Address) != ""
 }
 
 // addDialedAddresses adds a member for each address that Raft dials and that cannot be a known member's. One that has
@@ -35,7 +36,7 @@ func (r *roster) addDialedAddresses() {
 		if !isRaftDial(m) {
 			continue
 		}
-		address, writer := m.Capture("address"), r.writerOf(m)
+		address, writer := m.Capture(capture.Address), r.writerOf(m)
 		if dialers[address] == nil {
 			addresses, first[address] = append(addresses, address), m.At
 		}
@@ -60,7 +61,7 @@ func (r *roster) noteVotersIn(m *event.Match) {
 	if !isRaftDial(m) {
 		return
 	}
-	writer, address := r.writerOf(m), m.Capture("address")
+	writer, address := r.writerOf(m), m.Capture(capture.Address)
 	writer.suffrage, writer.tookPart = diagnosis.Voter, true
 	mb := r.find("", address)
 	if mb == nil {

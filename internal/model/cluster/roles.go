@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
@@ -35,7 +36,7 @@ func replayRoles(mb *member) (all loggedRoles) {
 		next := current
 		switch m.Effect {
 		case effect.ElectionWon, effect.BecameCandidate:
-			next.Term = cmp.Or(m.Capture("term"), next.Term)
+			next.Term = cmp.Or(m.Capture(capture.Term), next.Term)
 		case effect.Started:
 			next = process.Role{} // terms pass while it is down
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/nodes"
@@ -38,7 +39,7 @@ func (raft *Raft) addSameIDFacts() {
 func (raft *Raft) addReplacementFacts() {
 	for _, c := range raft.roster.changes {
 		if c.removal != nil && raft.wasInUse(c.oldAddress, c.removal) {
-			captures := nodes.Fields("member", c.line.Capture("member"), "old", c.oldAddress, "new", c.Address)
+			captures := nodes.Fields("member", c.line.Capture(capture.Member), "old", c.oldAddress, "new", c.Address)
 			raft.set.AddFact(fact.MemberReplaced, c.line.Node, c.line.At, captures, c.line, c.removal)
 		}
 	}
@@ -51,7 +52,7 @@ func (raft *Raft) wasInUse(address string, removal *event.Match) bool {
 		return false
 	}
 	for _, m := range slices.Backward(raft.set.SignificantBetween(time.Time{}, removal.At.Add(-time.Millisecond))) {
-		if m.Node == removal.Node && raftlog.NamesPeer(m) && m.Capture("address") == address {
+		if m.Node == removal.Node && raftlog.NamesPeer(m) && m.Capture(capture.Address) == address {
 			return !raftlog.ShowsLostContact(m)
 		}
 	}

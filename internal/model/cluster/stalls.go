@@ -9,6 +9,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/input/streams"
@@ -103,7 +104,7 @@ func (raft *Raft) findFreezes(mb *member) (all []stall) {
 		switch {
 		case m.Effect == effect.Started, m.Effect == effect.Starting:
 			first = nil // the silence spans a restart
-		case m.Effect == effect.ContactMissed && m.Capture("elapsed") != "":
+		case m.Effect == effect.ContactMissed && m.Capture(capture.Elapsed) != "":
 			first = nil // it had contact a moment ago, so it was only idle
 		case m.Silence >= minFreeze:
 			first = m
@@ -178,7 +179,7 @@ func (raft *Raft) firstLostContact(n *nodes.Node, from time.Time, resumed *event
 		}
 		switch o.Effect {
 		case effect.ContactMissed, effect.PeerDisconnected, effect.Unreachable:
-			if raft.set.PeerOf(o) != n || o.Capture("why") == "timeout" || o.Capture("why") == "refused" {
+			if raft.set.PeerOf(o) != n || o.Capture(capture.Why) == "timeout" || o.Capture(capture.Why) == "refused" {
 				continue
 			}
 			if resumed.Effect == effect.LostLeader && raft.TenureAt(o.Node, resumed.At) == nil {
@@ -186,7 +187,7 @@ func (raft *Raft) firstLostContact(n *nodes.Node, from time.Time, resumed *event
 			}
 			return o
 		case effect.LostLeader:
-			if n.ID != "" && o.Capture("leader") == n.ID {
+			if n.ID != "" && o.Capture(capture.Leader) == n.ID {
 				return o
 			}
 		}
@@ -198,7 +199,7 @@ func (raft *Raft) firstLostContact(n *nodes.Node, from time.Time, resumed *event
 // network failure.
 func (raft *Raft) dialsTimedOut(n *nodes.Node, from, to time.Time) bool {
 	timeout := func(o *event.Match) bool {
-		timedOut := o.Effect == effect.Unreachable && o.Capture("why") == "timeout"
+		timedOut := o.Effect == effect.Unreachable && o.Capture(capture.Why) == "timeout"
 		return timedOut && o.At.After(from) && o.At.Before(to.Add(20*time.Second))
 	}
 	return slices.ContainsFunc(n.Significant, timeout) || slices.ContainsFunc(raft.set.MentionsOf(n), timeout)
@@ -216,7 +217,7 @@ func (raft *Raft) reconnectedWithin(n *nodes.Node, resumed *event.Match, limit t
 		}
 		return raftlog.FollowsLeader(o) || o.Effect == effect.BecameLeader || o.Effect == effect.PeerConnected
 	}) || slices.ContainsFunc(raft.set.MentionsOf(n), func(o *event.Match) bool {
-		return in(o) && o.Effect == effect.Replicating && raft.set.FindNode(o.Capture("peer"), "") == n
+		return in(o) && o.Effect == effect.Replicating && raft.set.FindNode(o.Capture(capture.Peer), "") == n
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/raftlog"
 )
@@ -16,9 +17,9 @@ import (
 // foundingIndex is the Raft index of the list with which a controller bootstraps a cluster.
 const foundingIndex = 1
 
-func (l Membership) isStored() bool { return l.Match.Capture("list") != "" }
+func (l Membership) isStored() bool { return l.Match.Capture(capture.List) != "" }
 
-func (l Membership) index() uint64 { return raftlog.ListIndex(l.Match.Capture("list")) }
+func (l Membership) index() uint64 { return raftlog.ListIndex(l.Match.Capture(capture.List)) }
 
 // has reports whether the list includes a member, which may be nil.
 func (r *roster) has(l Membership, mb *member) bool {
@@ -145,7 +146,7 @@ func (r *roster) wasDroppedBy(l Membership, mb *member) bool {
 		return false
 	}
 	stopsDialing := func(m *event.Match) bool {
-		return m.Effect == effect.MemberRemoved && r.find("", m.Capture("address")) == mb
+		return m.Effect == effect.MemberRemoved && r.find("", m.Capture(capture.Address)) == mb
 	}
 	return mb.writesUntil(l.At) > 0 && mb.foundedBefore(l.At).IsZero() ||
 		slices.ContainsFunc(r.set.SignificantBetween(l.At, l.At.Add(event.Simultaneous)), stopsDialing)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/nodes"
 	"zlog/internal/model/process"
@@ -190,7 +191,7 @@ func (raft *Raft) addUnloggedTenures() {
 // addInferredTenure adds a tenure for a leader whose log was not provided. It lasts from when a follower began to
 // follow that leader until the follower lost it.
 func (raft *Raft) addInferredTenure(since, lost *event.Match) {
-	id := lost.Capture("leader")
+	id := lost.Capture(capture.Leader)
 	if id == "" || since == nil || raft.set.FindNode(id, "") != nil {
 		return
 	}

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/intake"
@@ -237,7 +238,7 @@ func (c *Report) gapsFromUnloggedConnections(n *nodes.Node) []nodes.Gap {
 		if m.Effect != effect.PeerConnected || len(out) >= maxGaps {
 			continue
 		}
-		reachedNode := c.set.FindNode(m.Capture("peer"), "") == n && m.Capture("address") == n.Address
+		reachedNode := c.set.FindNode(m.Capture(capture.Peer), "") == n && m.Capture(capture.Address) == n.Address
 		if !reachedNode || !clock.Comparable(&c.set.Node(m.Node).Log, &n.Log) || c.set.HasConcurrentDuplicate(n) {
 			continue
 		}
@@ -269,7 +270,7 @@ func gapsFromUnloggedTransitions(n *nodes.Node) []nodes.Gap {
 			}
 			switch {
 			case m.Effect == effect.ReadOnly:
-				if v := m.Capture("version"); v != "" && v == r.Version && len(out) < maxGaps {
+				if v := m.Capture(capture.Version); v != "" && v == r.Version && len(out) < maxGaps {
 					why := "the node reported a version mismatch with " + v + ", the version it last logged for itself"
 					out = append(out, nodes.Gap{Kind: nodes.GapHole, Node: n, From: from, To: m.At, OwnEvidence: why})
 				}

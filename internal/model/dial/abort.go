@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/health"
 )
 
@@ -76,7 +77,7 @@ func (l *processLog) blameBackend() {
 		_, losesDials := health.FirstBetween(lost, at.Add(-event.Nearby), at.Add(event.Nearby))
 		if o.arrival.hasTimedOut || !losesDials && o.awaitsHostTimeout() {
 			atBackend := *o.kind
-			atBackend.step, atBackend.reason, atBackend.target = "server", "no-answer", o.arrival.server
+			atBackend.step, atBackend.reason, atBackend.target = "server", dialreason.NoAnswer, o.arrival.server
 			o.kind = &atBackend
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"zlog/internal/base/table"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/health"
 )
 
@@ -13,7 +14,7 @@ import (
 var alarms = table.New([]table.Row[inquiry, bool]{
 	// Circuit events report NO_TERMINATORS at 09:00:00, 09:00:10 and 09:00:20.
 	{Name: "circuits-keep-failing", Says: "Circuit events show that the last three circuits failed with one cause.",
-		Try: func(q inquiry) (bool, bool) { return true, q.Dial.captures["cause"] != "" }},
+		Try: func(q inquiry) (bool, bool) { return true, q.Dial.captures[capture.Cause] != "" }},
 	// A client's dials fail at 09:00, 09:03 and 09:06, and its log ends at 09:10.
 	{Name: "service-stays-down", Says: "Dials of the service failed for five minutes, and none has succeeded since.",
 		Try: func(q inquiry) (bool, bool) { return true, q.persists() }},

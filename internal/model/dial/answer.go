@@ -8,6 +8,8 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/change"
 )
 
@@ -94,7 +96,7 @@ func (n *Network) PrecedingChanges(d *Dial) []diagnosis.Evidence {
 	out := []diagnosis.Evidence{}
 	// A connection that goes down is a symptom.
 	changes := slices.DeleteFunc(slices.Clone(d.changes), func(c change.Change) bool {
-		return c.Line.Capture("connection-type") != "" && c.Line.Capture("state") == "down"
+		return c.Line.Capture(capture.ConnectionType) != "" && c.Line.Capture(capture.State) == "down"
 	})
 	for _, c := range changes[max(0, len(changes)-maxEvidence):] {
 		e := n.evidence(c.Line)
@@ -171,12 +173,16 @@ func (d *Dial) stateAtStep(step string) diagnosis.StepState {
 		return diagnosis.StepOK
 	case d.Step == "":
 		passed = stepIndex(map[string]string{
-			"unanswered": "client-session", "nobody-hosts": "controller", "route-error": "controller",
-			"route-timeout": "controller", "host-left": "path", "host-refused": "egress-router",
-			"host-silent": "egress-router",
+			dialreason.Unanswered:   "client-session",
+			dialreason.NobodyHosts:  "controller",
+			dialreason.RouteError:   "controller",
+			dialreason.RouteTimeout: "controller",
+			dialreason.HostLeft:     "path",
+			dialreason.HostRefused:  "egress-router",
+			dialreason.HostSilent:   "egress-router",
 		}[d.Why])
 	// Without a terminator there is no path to try.
-	case d.Why == "no-instance" || len(d.decisive) > 0 && d.decisive[0].reason == "nobody-hosts":
+	case d.Why == dialreason.NoInstance || len(d.decisive) > 0 && d.decisive[0].reason == dialreason.NobodyHosts:
 		passed = min(passed, stepIndex("controller"))
 	}
 	if stepIndex(step) <= passed {
@@ -200,9 +206,9 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 		})
 	}
 	c := n.captures(d)
-	set("egress-router", cmp.Or(c["egress"], c["to"]))
-	set("host", c["host"])
-	set("server", c["server"])
+	set("egress-router", cmp.Or(c[capture.Egress], c[capture.To]))
+	set("host", c[capture.Host])
+	set("server", c[capture.Server])
 	for _, o := range slices.Backward(slices.Concat(observations, lastDialOfClient(observations))) {
 		switch o.loggedBy {
 		case "client":
@@ -216,8 +222,9 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 		}
 	}
 	set("intercept", n.failingClient(d))
-	set("ingress-router", c["router"])
-	if d.Why == "no-instance" { // the host that was dialed is missing, and the dials reached none of the known ones
+	set("ingress-router", c[capture.Router])
+	// The host that was dialed is missing, and the dials reached none of the known ones.
+	if d.Why == dialreason.NoInstance {
 		out["egress-router"], out["host"] = "", ""
 	}
 	out["client-login"] = out["intercept"]

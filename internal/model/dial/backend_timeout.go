@@ -6,11 +6,12 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/event/dialreason"
 )
 
 // IsSilence reports whether the reason for a failed dial is only that no answer came.
 func IsSilence(reason string) bool {
-	return reason == "no-answer" || slices.Contains(timeoutReasons, reason)
+	return reason == dialreason.NoAnswer || slices.Contains(timeoutReasons, reason)
 }
 
 // MayTimeOut reports whether the only successes of a service from a time on are arrivals at hosts whose logs end before

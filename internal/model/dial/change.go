@@ -9,6 +9,8 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/change"
 )
 
@@ -27,32 +29,32 @@ const (
 
 // addChange records the line m as a change, if its signature says which steps it can affect.
 func (r *reader) addChange(l *processLog, m *event.Match) {
-	if m.Capture("touches") == "" {
+	if m.Capture(capture.Touches) == "" {
 		return
 	}
 	c := &changeLine{Change: change.Change{
-		Line: m, Affects: strings.Fields(m.Capture("touches")), Service: m.Capture("service"),
-		Router: m.Capture("router"), IsLocal: m.Capture("local") != "",
+		Line: m, Affects: strings.Fields(m.Capture(capture.Touches)), Service: m.Capture(capture.Service),
+		Router: m.Capture(capture.Router), IsLocal: m.Capture(capture.Local) != "",
 	}}
-	if is := m.Capture("version"); is != "" {
+	if is := m.Capture(capture.Version); is != "" {
 		if was := l.version; was != "" && was != is {
 			c.formerVersion = was
 			c.Description = "Version changed from " + was + " to " + is
 		}
 		l.version = is
 	}
-	if kind := m.Capture("kind"); kind != "" {
-		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture("name"), c.Service))
-		c.Description = subject + " was " + m.Capture("did")
+	if kind := m.Capture(capture.Kind); kind != "" {
+		subject := strings.TrimSpace(kind + " " + cmp.Or(m.Capture(capture.Name), c.Service))
+		c.Description = subject + " was " + m.Capture(capture.Did)
 		if strings.HasSuffix(c.Description, " from") {
 			c.Description += " " + cmp.Or(l.client, l.stream, "a tunneler")
 		}
-		if by := m.Capture("by"); by != "" {
+		if by := m.Capture(capture.By); by != "" {
 			c.Description += " by " + by
 		}
 	}
-	if m.Capture("entity") != "" {
-		c.Edit = change.ParseEdit(m.Capture("name"), m.Text)
+	if m.Capture(capture.Entity) != "" {
+		c.Edit = change.ParseEdit(m.Capture(capture.Name), m.Text)
 		if c.Edit.IsBookkeeping {
 			return
 		}
@@ -68,7 +70,7 @@ func (r *reader) addChange(l *processLog, m *event.Match) {
 func (r *reader) addHostingChange(l *processLog, m *event.Match, service string) {
 	c := change.Change{Line: m, Affects: []string{"server"}, Service: service}
 	was, hosted := l.hosts[service]
-	switch is := m.Capture("server"); {
+	switch is := m.Capture(capture.Server); {
 	case was != "" && is != "" && was != is:
 		c.Description = "The backend address of " + service + " changed from " + was + " to " + is
 	case !hosted && !l.listedAt.IsZero() && m.Time.Sub(l.listedAt) > event.Nearby:
@@ -112,15 +114,15 @@ func (n *Network) selectChanges(d *Dial) {
 	}
 	routers := map[string]bool{}
 	for _, o := range d.decisive {
-		for _, key := range []string{"from", "to", "router", "egress"} {
+		for _, key := range []string{capture.From, capture.To, capture.Router, capture.Egress} {
 			routers[o.match.Capture(key)] = true
 		}
 		routers[o.log.node.RouterID] = true
 	}
 	delete(routers, "")
-	if d.Step == "egress-router" && d.Why != "misconfigured" { // the failures name only the initiating router
+	if d.Step == "egress-router" && d.Why != dialreason.Misconfigured { // the failures name only the initiating router
 		clear(routers)
-		if egress := d.captures["egress"]; egress != "" {
+		if egress := d.captures[capture.Egress]; egress != "" {
 			routers[cmp.Or(n.routers.IDOf[egress], egress)] = true
 		}
 	}
@@ -142,33 +144,33 @@ func (n *Network) selectChanges(d *Dial) {
 
 // refineReason uses the changes before the failures of d to make its reason more specific.
 func (d *Dial) refineReason() {
-	traced := d.captures["egress"] != ""
+	traced := d.captures[capture.Egress] != ""
 	for _, c := range d.changes {
-		if was, is, _ := strings.Cut(c.Line.Capture("makes"), " "); was != "" && was == d.Why {
+		if was, is, _ := strings.Cut(c.Line.Capture(capture.Makes), " "); was != "" && was == d.Why {
 			d.Why = is
 			d.originLines = append(d.originLines, c.Line)
-			d.captures["router"] = c.Router
+			d.captures[capture.Router] = c.Router
 		}
-		if d.Why == "router-gone" && c.Router != "" && !traced {
-			d.captures["egress"] = c.Router
+		if d.Why == dialreason.RouterGone && c.Router != "" && !traced {
+			d.captures[capture.Egress] = c.Router
 			d.originLines = []*event.Match{c.Line}
 		}
-		isNamedEdit := c.Line.Capture("kind") != "" && c.Line.Capture("anonymous") == ""
+		isNamedEdit := c.Line.Capture(capture.Kind) != "" && c.Line.Capture(capture.Anonymous) == ""
 		if isNamedEdit && !c.IsRoutine {
 			what := c.Description
 			if !c.IsLocal { // otherwise it begins with the name of a node
 				what = strings.ToLower(what[:1]) + what[1:]
 			}
-			d.captures["changed"] = "At " + c.Line.At.UTC().Format("15:04") + " " + what + "."
+			d.captures[capture.Changed] = "At " + c.Line.At.UTC().Format("15:04") + " " + what + "."
 		}
 	}
 }
 
 // describeLocal returns a sentence on what the node that logged c did, such as a restart.
 func (c *changeLine) describeLocal(node string) string {
-	text := node + " " + c.Line.Capture("local")
+	text := node + " " + c.Line.Capture(capture.Local)
 	if c.formerVersion != "" {
-		text += " with " + c.Line.Capture("version") + " instead of " + c.formerVersion
+		text += " with " + c.Line.Capture(capture.Version) + " instead of " + c.formerVersion
 	}
 	return text
 }

@@ -3,6 +3,9 @@ package dial
 import (
 	"cmp"
 	"slices"
+
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 )
 
 // maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be
@@ -35,7 +38,7 @@ func (n *Network) classifyWithoutFailures(d *Dial) {
 	case d.client == nil:
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
 	case intercepts && n.onlyClient != nil && len(d.all) == 0 && n.others.worksFor(d.Service):
-		d.blame(d.client, "intercept", "not-caught")
+		d.blame(d.client, "intercept", dialreason.NotCaught)
 		d.originLines = append(d.originLines, d.client.intercepted[d.Service])
 	case len(d.successes) == 0:
 		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
@@ -70,7 +73,7 @@ func (n *Network) blameLogin(d *Dial) bool {
 			d.scope = l.node.Label() + " cannot authenticate with a controller, so its next dial may fail."
 			continue
 		}
-		d.blame(l, "client-login", "not-logged-in")
+		d.blame(l, "client-login", dialreason.NotLoggedIn)
 		d.originLines = append(d.originLines, l.authFailure)
 		return true
 	}
@@ -92,10 +95,10 @@ func (n *Network) blameAccess(d *Dial) bool {
 		if !inQuestion && !withdrawn {
 			continue
 		}
-		d.blame(l, "intercept", "not-offered")
+		d.blame(l, "intercept", dialreason.NotOffered)
 		if m := l.removed[d.Service]; m != nil {
 			d.originLines = append(d.originLines, m)
-			d.captures["withdrawn"] = n.timeOfDay(m)
+			d.captures[capture.Withdrawn] = n.timeOfDay(m)
 		}
 		return true
 	}
@@ -105,7 +108,7 @@ func (n *Network) blameAccess(d *Dial) bool {
 // blame records that the dials of a client never reach the network.
 func (d *Dial) blame(client *processLog, step, why string) {
 	d.Step, d.Why, d.client, d.scope = step, why, client, ""
-	d.captures["client"] = client.node.Label()
+	d.captures[capture.Client] = client.node.Label()
 }
 
 // isBlocked reports whether no dial has failed, but a client cannot make any.

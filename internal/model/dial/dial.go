@@ -8,6 +8,8 @@ import (
 
 	"zlog/internal/base/table"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/change"
 )
 
@@ -120,7 +122,7 @@ func (d *Dial) latestFailureRun() []*observation {
 		if !o.isEvent || o.circuit != 0 && seen[o.circuit] {
 			continue
 		}
-		if len(run) > 0 && o.capture("cause") != run[0].capture("cause") {
+		if len(run) > 0 && o.capture(capture.Cause) != run[0].capture(capture.Cause) {
 			break
 		}
 		seen[o.circuit] = true
@@ -137,11 +139,11 @@ func (d *Dial) latestFailureRun() []*observation {
 func (n *Network) classifyFailures(d *Dial) {
 	recent := d.failing
 	if run := d.latestFailureRun(); run != nil {
-		d.captures["cause"] = run[0].capture("cause")
+		d.captures[capture.Cause] = run[0].capture(capture.Cause)
 		first := run[len(run)-1]
 		recent = slices.DeleteFunc(slices.Clone(recent), func(o *observation) bool {
 			if o.isEvent {
-				return o.capture("cause") != d.captures["cause"]
+				return o.capture(capture.Cause) != d.captures[capture.Cause]
 			}
 			return o.lastTime().Before(first.firstTime().Add(-routerWait))
 		})
@@ -177,7 +179,9 @@ func stepIndex(step string) int {
 
 // classifyWithoutKnownStep sets the reason of d if no line names the failing step, and asks for the logs that would.
 func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
-	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
+	vagueness := map[string]int{
+		dialreason.Unanswered: 3, dialreason.Unknown: 2, dialreason.RouteError: 1, dialreason.RouteTimeout: 1,
+	}
 	last := failures[0] // the latest failure with the most specific reason
 	for _, o := range failures {
 		if vagueness[o.reason] <= vagueness[last.reason] {
@@ -188,23 +192,23 @@ func (n *Network) classifyWithoutKnownStep(d *Dial, failures []*observation) {
 	d.decisive = slices.DeleteFunc(slices.Clone(failures), func(o *observation) bool { return o.reason != d.Why })
 	host := n.firstHostLog(d.Service)
 	switch {
-	case d.Why == "host-refused" && host != nil:
+	case d.Why == dialreason.HostRefused && host != nil:
 		d.Step = "host"
-	case d.Why == "host-silent" && host != nil:
+	case d.Why == dialreason.HostSilent && host != nil:
 		d.Step = "host"
 		for _, o := range d.all {
 			if o.log == host && o.ok && !o.firstTime().Before(d.Since().Add(-routerWait)) {
 				d.Step = "server"
-				d.Why = "no-answer"
-				d.captures["server"] = o.server
+				d.Why = dialreason.NoAnswer
+				d.captures[capture.Server] = o.server
 			}
 		}
-	case d.Why == "host-refused", d.Why == "host-silent":
+	case d.Why == dialreason.HostRefused, d.Why == dialreason.HostSilent:
 		d.Missing = append(d.Missing, hostLogRequest(d))
-	case d.Why == "route-error", d.Why == "route-timeout":
+	case d.Why == dialreason.RouteError, d.Why == dialreason.RouteTimeout:
 		d.Missing = append(
 			d.Missing,
-			routerLogRequest(n.routers.Name(last.capture("egress")), "the terminating router"),
+			routerLogRequest(n.routers.Name(last.capture(capture.Egress)), "the terminating router"),
 		)
 	default:
 		router := routerLogRequest(last.log.onlyRouter(), "the client's edge router")

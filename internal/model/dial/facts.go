@@ -12,6 +12,8 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
 )
@@ -46,10 +48,13 @@ func (n *Network) Conclude() *Conclusions {
 			}
 			d.reportedBy = row
 			c := n.captures(d)
-			place := []string{d.Why, c["server"], c["from"], c["to"], c["host"], c["check"], c["cause"]}
+			place := []string{
+				d.Why, c[capture.Server], c[capture.From], c[capture.To], c[capture.Host],
+				c[capture.Check], c[capture.Cause],
+			}
 			key := strings.Join(place, "\x00")
 			if d.Step == "egress-router" {
-				key += c["egress"]
+				key += c[capture.Egress]
 			}
 			if groups[key] == nil {
 				order = append(order, key)
@@ -84,8 +89,8 @@ func (d *Dial) hasKnownReason() bool {
 	if d.Step != "" {
 		return d.Step != stepNone
 	}
-	fromEvents := len(d.decisive) > 0 && d.decisive[0].isEvent || d.captures["cause"] != ""
-	return d.Why == "nobody-hosts" || d.Why == "host-left" || fromEvents
+	fromEvents := len(d.decisive) > 0 && d.decisive[0].isEvent || d.captures[capture.Cause] != ""
+	return d.Why == dialreason.NobodyHosts || d.Why == dialreason.HostLeft || fromEvents
 }
 
 // maxNamedServices is how many services a fact names before it counts the rest.
@@ -121,11 +126,11 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	}
 	about.Services = services
 	captures := n.captures(first)
-	captures["services"] = textutil.AndAtMost(services, maxNamedServices, "other services")
-	captures["service-count"] = strconv.Itoa(len(group))
-	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
-	captures["failed"] = strconv.Itoa(about.Failed)
-	captures["dials"] = strconv.Itoa(dials)
+	captures[capture.Services] = textutil.AndAtMost(services, maxNamedServices, "other services")
+	captures[capture.ServiceCount] = strconv.Itoa(len(group))
+	captures[capture.Subject] = textutil.Plural(len(group), "service ", "services ") + captures[capture.Services]
+	captures[capture.Failed] = strconv.Itoa(about.Failed)
+	captures[capture.Dials] = strconv.Itoa(dials)
 	f.Captures = sortedFields(captures)
 	c.Facts = append(c.Facts, f)
 	c.incidents[f] = &about
@@ -138,12 +143,12 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 // reason toward the same router. They show how long the fault lasts, although nobody is known to have dialed the
 // service of d then. The earlier ones go back no further than a pause or a successful dial of that service.
 func (n *Network) unnamedFailuresAround(d *Dial) []*observation {
-	if len(d.decisive) == 0 || len(d.failing) == 0 || d.decisive[0].capture("to") == "" {
+	if len(d.decisive) == 0 || len(d.failing) == 0 || d.decisive[0].capture(capture.To) == "" {
 		return nil
 	}
 	like, onset, last := d.decisive[0], d.Since(), d.lastFailure().lastTime()
 	alike := generic.Filter(n.outcomes(""), func(o *observation) bool {
-		return o.service == "" && !o.ok && o.reason == like.reason && o.capture("to") == like.capture("to")
+		return o.service == "" && !o.ok && o.reason == like.reason && o.capture(capture.To) == like.capture(capture.To)
 	})
 	slices.SortStableFunc(alike, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
 	var worked time.Time
@@ -232,7 +237,7 @@ func (n *Network) cite(m *event.Match) *event.Match {
 func (n *Network) captures(d *Dial) map[string]string {
 	all := map[string]string{}
 	for _, o := range slices.Backward(d.decisive) {
-		all["server"] = cmp.Or(all["server"], cmp.Or(o.arrival, o).server)
+		all[capture.Server] = cmp.Or(all[capture.Server], cmp.Or(o.arrival, o).server)
 		for _, c := range o.match.Captures {
 			if all[c.Key] == "" && !slices.Contains(fact.PerDial, c.Key) {
 				all[c.Key] = c.Value
@@ -240,34 +245,34 @@ func (n *Network) captures(d *Dial) map[string]string {
 		}
 	}
 	maps.Copy(all, d.captures)
-	for _, key := range []string{"router", "egress", "from", "to"} {
+	for _, key := range []string{capture.Router, capture.Egress, capture.From, capture.To} {
 		all[key] = n.routers.Label(all[key])
 	}
 	for _, o := range d.failing {
 		switch {
 		case o.loggedBy == "client":
-			all["client"] = cmp.Or(all["client"], o.log.client)
-			all["ingress"] = cmp.Or(all["ingress"], o.log.onlyRouter())
-		case o.loggedBy == "ingress-router" && all["router"] == "":
-			all["router"] = o.log.node.Label()
+			all[capture.Client] = cmp.Or(all[capture.Client], o.log.client)
+			all[capture.Ingress] = cmp.Or(all[capture.Ingress], o.log.onlyRouter())
+		case o.loggedBy == "ingress-router" && all[capture.Router] == "":
+			all[capture.Router] = o.log.node.Label()
 		}
 	}
-	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
-	all["service"] = d.Service
-	all["step"] = d.Step
-	all["why"] = d.Why
+	all[capture.Host] = cmp.Or(all[capture.Host], n.hostName(d, all[capture.Egress]))
+	all[capture.Service] = d.Service
+	all[capture.Step] = d.Step
+	all[capture.Why] = d.Why
 	if since := d.Since(); event.HasDate(since) {
-		all["since"] = since.UTC().Format("15:04")
+		all[capture.Since] = since.UTC().Format("15:04")
 	}
 	cause := ""
-	if all["cause"] != "" {
-		cause = "Circuit events report " + all["cause"] + "."
+	if all[capture.Cause] != "" {
+		cause = "Circuit events report " + all[capture.Cause] + "."
 	}
 	if slices.ContainsFunc(d.decisive, (*observation).isAbortedAtBackend) {
 		cause += " The source ports of the aborted connections match incoming connections in the host's log."
 	}
 	// A single space instead of "", so that a summary can end with this capture unconditionally.
-	all["whom"] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.scope+" "+all["changed"]), " "), " ")
+	all[capture.Whom] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.scope+" "+all[capture.Changed]), " "), " ")
 	return all
 }
 

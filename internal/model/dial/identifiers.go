@@ -3,6 +3,7 @@ package dial
 import (
 	"cmp"
 
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/nodes"
 )
@@ -38,9 +39,9 @@ func (o *observation) addIdentifiers(ids *nodes.Identifiers) {
 		hop := nodes.Hop{Circuit: o.circuit, IsTerminating: o.loggedBy == "egress-router"}
 		ids.FailedHops = append(ids.FailedHops, hop)
 	case "controller":
-		for capture, isTerminating := range map[string]bool{"router": false, "egress": true} {
+		for key, isTerminating := range map[string]bool{capture.Router: false, capture.Egress: true} {
 			hop := nodes.Hop{Circuit: o.circuit, IsTerminating: isTerminating}
-			if id := cmp.Or(ids.RouterAt[hop], o.capture(capture)); id != "" {
+			if id := cmp.Or(ids.RouterAt[hop], o.capture(key)); id != "" {
 				ids.RouterAt[hop] = id
 			}
 		}

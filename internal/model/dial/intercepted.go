@@ -4,6 +4,8 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+
+	"zlog/internal/data/event/capture"
 )
 
 // Intercepts reports whether a node has logged an intercept config that covers a hostname or an IP address.
@@ -14,7 +16,7 @@ func (n *Network) Intercepts(node, host string) bool {
 			continue
 		}
 		for _, m := range l.interceptsAt {
-			if slices.ContainsFunc(strings.FieldsFunc(m.Capture("addresses"), isListPunctuation), covers) {
+			if slices.ContainsFunc(strings.FieldsFunc(m.Capture(capture.Addresses), isListPunctuation), covers) {
 				return true
 			}
 		}

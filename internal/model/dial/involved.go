@@ -3,6 +3,8 @@ package dial
 import (
 	"strings"
 	"time"
+
+	"zlog/internal/data/event/capture"
 )
 
 // Involved returns the names, IDs and addresses by which an edit can refer to a failure. They are those of some
@@ -24,12 +26,12 @@ func (n *Network) Involved(services, nodes []string, from, to time.Time) map[str
 		add(service, n.names.Services.IDOf[service])
 		add(n.Providers(service)...)
 		for _, o := range selectDials(n.byService[service], false, from, to) {
-			add(o.client, o.clientID, o.log.client, o.server, o.capture("check"))
+			add(o.client, o.clientID, o.log.client, o.server, o.capture(capture.Check))
 		}
 		for _, l := range n.orderedLogs {
 			add(l.hosts[service])
 			if m := l.interceptsAt[service]; m != nil {
-				add(strings.FieldsFunc(m.Capture("addresses"), isListPunctuation)...)
+				add(strings.FieldsFunc(m.Capture(capture.Addresses), isListPunctuation)...)
 			}
 		}
 	}

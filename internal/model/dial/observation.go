@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
 )
@@ -96,13 +98,22 @@ func (r *reader) newKind(model *event.Match) *kind {
 	l := r.ensureLog(model)
 	get := model.Capture
 	k := &kind{
-		log: l, source: model.Source, loggedBy: get("at"), ok: get("went") == "ok", isEvent: get("event") != "",
-		loggedService: cmp.Or(get("service"), get("service-id")), serviceID: get("service-id"),
-		peer: get("peer"), clientID: get("client-id"), client: get("client"), server: get("server"),
+		log:           l,
+		source:        model.Source,
+		loggedBy:      get(capture.At),
+		ok:            get(capture.Went) == "ok",
+		isEvent:       get(capture.Event) != "",
+		loggedService: cmp.Or(get(capture.Service), get(capture.ServiceID)),
+		serviceID:     get(capture.ServiceID),
+		peer:          get(capture.Peer),
+		clientID:      get(capture.ClientID),
+		client:        get(capture.Client),
+		server:        get(capture.Server),
 	}
-	k.step, k.reason, _ = strings.Cut(get("why"), " ")
-	k.isAbort = k.loggedBy == "client" && k.reason == "unanswered" && k.loggedService == "" && get("conn") == ""
-	k.target = cmp.Or(k.server, get("to"), get("instance-id"))
+	k.step, k.reason, _ = strings.Cut(get(capture.Why), " ")
+	k.isAbort = k.loggedBy == "client" && k.reason == dialreason.Unanswered && k.loggedService == "" &&
+		get(capture.Conn) == ""
+	k.target = cmp.Or(k.server, get(capture.To), get(capture.InstanceID))
 	l.steps[k.loggedBy] = true
 	return k
 }
@@ -122,7 +133,7 @@ func (o *observation) isComparableWith(l *processLog) bool {
 
 // controllerUnreachable reports whether the dial failed because its router could not reach a controller.
 func (o *observation) controllerUnreachable() bool {
-	return o.step == "controller" && (o.reason == "no-answer" || o.reason == "no-controller")
+	return o.step == "controller" && (o.reason == dialreason.NoAnswer || o.reason == dialreason.NoController)
 }
 
 // capture returns the named value captured from the observation's log line. Only failures keep their line, so it

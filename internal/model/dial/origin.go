@@ -9,6 +9,8 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 )
 
 // An origin is what lies behind the error with which dials fail. For example, the controller reports "no terminators"
@@ -28,8 +30,9 @@ type inquiry struct {
 
 // The reasons with which dials fail if something is wrong on the side of their host.
 var (
-	noTerminator = []string{"nobody-hosts", "host-left"}
-	hostIsGone   = []string{"nobody-hosts", "host-left", "host-silent"}
+	noTerminator = []string{dialreason.NobodyHosts, dialreason.HostLeft}
+	hostIsGone   = []string{dialreason.NobodyHosts, dialreason.HostLeft, dialreason.HostSilent}
+	routerIsGone = []string{dialreason.RoutersSilent, dialreason.RouteTimeout, dialreason.RouterGone}
 )
 
 // origins follows the error of some dials back to its cause. A hosting tunneler loses its router connection if either
@@ -42,17 +45,17 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 			if l.node.RouterID != "" || exit == nil {
 				return nil
 			}
-			return &origin{step: "host", why: "host-stopped", proof: []*event.Match{exit},
-				captures: map[string]string{"stopped": q.timeOfDay(exit)}}
+			return &origin{step: "host", why: dialreason.HostStopped, proof: []*event.Match{exit},
+				captures: map[string]string{capture.Stopped: q.timeOfDay(exit)}}
 		})},
 	// The hosting tunneler has failed to authenticate since 09:00.
 	{Name: "host-logged-out", Says: "The hosting tunneler was not authenticated.",
 		Try: inHostLogs(hostIsGone, func(q inquiry, l *processLog) *origin {
-			return atHost("host-not-logged-in", l.authFailure, l.node.RouterID == "" && q.isLoggedOut(q.Dial, l))
+			return atHost(dialreason.HostNotLoggedIn, l.authFailure, l.node.RouterID == "" && q.isLoggedOut(q.Dial, l))
 		})},
 	// The only router with a terminator disconnects from the controllers at 09:00.
 	{Name: "terminating-routers-offline", Says: "The routers through which the service is hosted were offline.",
-		Try: forReasons(slices.Concat(hostIsGone, []string{"routers-silent", "route-timeout", "router-gone"}),
+		Try: forReasons(slices.Concat(hostIsGone, routerIsGone),
 			inquiry.offlineTerminatingRouter)},
 	// The hosting tunneler loses its only edge router at 09:00.
 	{Name: "host-lost-routers", Says: "The hosting tunneler had lost all of its edge routers.",
@@ -60,29 +63,30 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 	// A router rejects a tunneler's bind at 09:00.
 	{Name: "bind-rejected", Says: "A tunneler's bind was rejected.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
-			return atHost("host-barred", l.bindRejected[q.Service], true)
+			return atHost(dialreason.HostBarred, l.bindRejected[q.Service], true)
 		})},
 	// The hosting tunneler logs at 09:00 that the service was removed.
 	{Name: "host-lost-access", Says: "The hosting tunneler had lost access to the service.",
 		Try: inHostLogs(noTerminator, func(q inquiry, l *processLog) *origin {
-			return atHost("host-barred", l.removed[q.Service], !l.hasAccess[q.Service])
+			return atHost(dialreason.HostBarred, l.removed[q.Service], !l.hasAccess[q.Service])
 		})},
 	// The log of a tunneler that dials nothing has only failed logins.
 	{Name: "likely-host-logged-out", Says: "No host is known, and a tunneler that never dials was logged out.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
 			mayBeHost := q.lacksHost() && !l.steps["client"]
-			return atHost("host-not-logged-in", l.authFailure, mayBeHost && q.isLoggedOut(q.Dial, l))
+			return atHost(dialreason.HostNotLoggedIn, l.authFailure, mayBeHost && q.isLoggedOut(q.Dial, l))
 		})},
 	// A tunneler hosts "wiki", and logs that it starts to intercept "billing".
 	{Name: "host-intercepts-instead", Says: "A tunneler that hosts other services intercepts this one instead.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
-			return atHost("host-may-not", l.intercepted[q.Service], q.lacksHost() && l.isHost() && !l.dialed(q.Dial))
+			return atHost(dialreason.HostMayNot, l.intercepted[q.Service],
+				q.lacksHost() && l.isHost() && !l.dialed(q.Dial))
 		})},
 	// A tunneler receives "wiki" and "billing" at its start, and hosts only "wiki".
 	{Name: "host-lacks-config", Says: "A tunneler that hosts other services received this one and ignored it.",
 		Try: inAnyLog(noTerminator, func(q inquiry, l *processLog) *origin {
 			ignoresIt := l.hasAccess[q.Service] && l.hasStartup && !l.intercepts
-			return atHost("no-host-config", l.offered[q.Service], q.lacksHost() && l.isHost() && ignoresIt)
+			return atHost(dialreason.NoHostConfig, l.offered[q.Service], q.lacksHost() && l.isHost() && ignoresIt)
 		})},
 	// A client intercepts wiki.corp:80 for both "wiki" and "wiki-staging", which has no host.
 	{Name: "intercepts-overlap", Says: "The client intercepts the same addresses and ports for another service.",
@@ -97,15 +101,15 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 		})},
 	// A client has failed to authenticate since 09:00, and its dials find no edge router.
 	{Name: "client-logged-out", Says: "The client has no edge router because it is not authenticated.",
-		Try: forReasons([]string{"no-router"}, func(q inquiry) *origin {
+		Try: forReasons([]string{dialreason.NoRouter}, func(q inquiry) *origin {
 			if l := q.decisive[0].log; l.steps["client"] && q.isLoggedOut(q.Dial, l) {
-				return &origin{step: "client-login", why: "not-logged-in", proof: []*event.Match{l.authFailure}}
+				return &origin{step: "client-login", why: dialreason.NotLoggedIn, proof: []*event.Match{l.authFailure}}
 			}
 			return nil
 		})},
 	// A router loses its control channel at 09:00, and its circuit requests time out.
 	{Name: "router-without-controller", Says: "The client's edge router could not reach a controller.",
-		Try: forReasons([]string{"no-answer", "no-controller"}, func(q inquiry) *origin {
+		Try: forReasons([]string{dialreason.NoAnswer, dialreason.NoController}, func(q inquiry) *origin {
 			k := q.decisive[0]
 			if !k.controllerUnreachable() || k.log.node.RouterID == "" {
 				return nil
@@ -115,7 +119,7 @@ var origins = table.New([]table.Row[inquiry, *origin]{
 		})},
 	// The client's router logs its shutdown at 09:00, and the client's dials get no answer.
 	{Name: "client-router-offline", Says: "The client's edge router had stopped or lost its controllers.",
-		Try: forReasons([]string{"unanswered"}, inquiry.offlineInitiatingRouter)},
+		Try: forReasons([]string{dialreason.Unanswered}, inquiry.offlineInitiatingRouter)},
 })
 
 // traceRootCause replaces the step and the reason of d by those of its origin, if the logs show one.
@@ -159,7 +163,7 @@ func inAnyLog(reasons []string, find func(inquiry, *processLog) *origin) func(in
 func (q inquiry) firstOrigin(logs []*processLog, find func(inquiry, *processLog) *origin) *origin {
 	for _, l := range logs {
 		if o := find(q, l); o != nil {
-			q.Dial.captures["host"] = l.node.Label()
+			q.Dial.captures[capture.Host] = l.node.Label()
 			return o
 		}
 	}
@@ -190,13 +194,14 @@ func (q inquiry) overlappingIntercept() *origin {
 		}
 		for _, other := range textutil.SortedKeys(l.interceptsAt) {
 			m := l.interceptsAt[other]
-			isSame := m.Capture("addresses") == own.Capture("addresses") && m.Capture("ports") == own.Capture("ports")
+			isSame := m.Capture(capture.Addresses) == own.Capture(capture.Addresses) &&
+				m.Capture(capture.Ports) == own.Capture(capture.Ports)
 			if isSame && l.hasAccess[other] && q.firstHostLog(other) != nil {
 				if own.Time.After(m.Time) { // the overlap began with the later of the two
 					m = own
 				}
-				return &origin{step: "intercept", why: "overlaps", proof: []*event.Match{m},
-					captures: map[string]string{"other": other}}
+				return &origin{step: "intercept", why: dialreason.Overlaps, proof: []*event.Match{m},
+					captures: map[string]string{capture.Other: other}}
 			}
 		}
 	}
@@ -211,8 +216,8 @@ func (q inquiry) lostEdgeRouters(host *processLog) *origin {
 		return nil
 	}
 	return &origin{
-		step: "egress-router", why: "host-lost-router", proof: []*event.Match{c.Match, c.Retry()},
-		captures: map[string]string{"egress": c.Peer, "lost": q.timeOfDay(c.Match)},
+		step: "egress-router", why: dialreason.HostLostRouter, proof: []*event.Match{c.Match, c.Retry()},
+		captures: map[string]string{capture.Egress: c.Peer, capture.Lost: q.timeOfDay(c.Match)},
 		missing:  terminatingLogRequest(c.Peer, len(q.logsOfRouter(c.Peer)) > 0),
 	}
 }
@@ -233,19 +238,19 @@ func (q inquiry) offlineTerminatingRouter() *origin {
 		}
 	}
 	offline := slices.DeleteFunc(slices.Clone(outages), func(o routerOutage) bool { return !o.offline() })
-	if len(offline) == 0 || len(offline) < len(outages) && q.Why != "router-gone" {
+	if len(offline) == 0 || len(offline) < len(outages) && q.Why != dialreason.RouterGone {
 		return nil
 	}
 	o := offline[0]
 	found := &origin{
-		step: "egress-router", why: "router-gone", proof: o.disconnection(),
-		captures: map[string]string{"egress": o.name}, missing: terminatingLogRequest(o.name, o.logged),
+		step: "egress-router", why: dialreason.RouterGone, proof: o.disconnection(),
+		captures: map[string]string{capture.Egress: o.name}, missing: terminatingLogRequest(o.name, o.logged),
 	}
 	if o.stopped != nil {
-		found.why, found.proof = "router-stopped", []*event.Match{o.stopped, o.disconnected}
-		found.captures["stopped"] = q.timeOfDay(o.stopped)
+		found.why, found.proof = dialreason.RouterStopped, []*event.Match{o.stopped, o.disconnected}
+		found.captures[capture.Stopped] = q.timeOfDay(o.stopped)
 	} else {
-		found.captures["lost"] = q.timeOfDay(cmp.Or(o.disconnected, o.lost))
+		found.captures[capture.Lost] = q.timeOfDay(cmp.Or(o.disconnected, o.lost))
 	}
 	return found
 }
@@ -256,10 +261,10 @@ func (q inquiry) offlineInitiatingRouter() *origin {
 	name := q.decisive[len(q.decisive)-1].log.ingress
 	switch o := q.outageOf(q.Dial, name, q.logsOfRouter(name)); {
 	case o.stopped != nil:
-		return &origin{step: "ingress-router", why: "no-router", proof: []*event.Match{o.stopped}}
+		return &origin{step: "ingress-router", why: dialreason.NoRouter, proof: []*event.Match{o.stopped}}
 	case o.lost != nil:
-		return &origin{step: "controller", why: "no-controller", proof: o.disconnection(),
-			captures: map[string]string{"router": name}}
+		return &origin{step: "controller", why: dialreason.NoController, proof: o.disconnection(),
+			captures: map[string]string{capture.Router: name}}
 	}
 	return nil
 }

@@ -6,13 +6,14 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/health"
 )
 
 // Takeover returns when another host took over a service, given the line in which its former host lost access to it.
 // It returns the zero time unless a later dial succeeded at another host, and for any other line.
 func (n *Network) Takeover(withdrawal *event.Match) (at time.Time) {
-	former, service, lost := n.logOf(withdrawal), withdrawal.Capture("service"), withdrawal.LastAt
+	former, service, lost := n.logOf(withdrawal), withdrawal.Capture(capture.Service), withdrawal.LastAt
 	if former == nil || former.removed[service] == nil || former.intercepted[service] != nil {
 		return at
 	}

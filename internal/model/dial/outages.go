@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/health"
 )
@@ -163,7 +164,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		for _, k := range atBackend {
 			if k.server != "" {
 				o.servers[server{k.log, k.server}] = true
-				o.refused = o.refused && k.reason == "refused"
+				o.refused = o.refused && k.reason == dialreason.Refused
 			}
 		}
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 )
 
 const (
@@ -214,7 +215,7 @@ func (n *Network) mayStillFail(arrived, earlier *observation) bool {
 	if at.IsZero() || !host.IsUnplaced && event.Later(n.lastLine, n.around.End).Sub(at) > connectTimeout {
 		return false
 	}
-	if earlier.reason == "name-unknown" { // the resolver tries each of its servers in turn
+	if earlier.reason == dialreason.NameUnknown { // the resolver tries each of its servers in turn
 		return waited < routerWait
 	}
 	return waited < rejectionDelay
@@ -224,14 +225,16 @@ func (n *Network) mayStillFail(arrived, earlier *observation) bool {
 func (o *observation) isArrival() bool { return o.ok && o.loggedBy == "host" }
 
 // timeoutReasons are the reasons with which a node before the host stops waiting for a dial.
-var timeoutReasons = []string{"host-silent", "unanswered", "route-timeout", "routers-silent"}
+var timeoutReasons = []string{
+	dialreason.HostSilent, dialreason.Unanswered, dialreason.RouteTimeout, dialreason.RoutersSilent,
+}
 
 // isTimeout reports whether a node before the host stopped waiting for a dial, which may have reached the host.
 func (o *observation) isTimeout() bool { return slices.Contains(timeoutReasons, o.reason) }
 
 // delay returns how long after every other node a host may have logged the failure o.
 func (o *observation) delay() time.Duration {
-	if o.loggedBy == "host" && o.reason == "no-answer" {
+	if o.loggedBy == "host" && o.reason == dialreason.NoAnswer {
 		return connectTimeout
 	}
 	return 0

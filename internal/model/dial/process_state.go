@@ -7,6 +7,8 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
@@ -84,7 +86,7 @@ func (n *Network) lastLost(d *Dial, all health.Spans) (last *health.Span) {
 // mayBeFutileRestart reports whether a shutdown or a disconnect came only in the last minute of the failures of d,
 // whose service had had no terminator for minutes. It is then no origin: operators restart things during an outage.
 func (n *Network) mayBeFutileRestart(d *Dial, m *event.Match) bool {
-	if d.Why != "nobody-hosts" || len(d.decisive) == 0 || m == nil {
+	if d.Why != dialreason.NobodyHosts || len(d.decisive) == 0 || m == nil {
 		return false
 	}
 	first, last, l := d.decisive[0], d.lastFailure(), n.logOf(m)
@@ -120,7 +122,7 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 		}
 	}
 	for _, o := range d.all {
-		if add(o.capture("egress")); o.loggedBy == "egress-router" {
+		if add(o.capture(capture.Egress)); o.loggedBy == "egress-router" {
 			add(o.log.node.RouterID)
 		}
 	}
@@ -179,7 +181,7 @@ func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutag
 			o.retry = c.Retry()
 		}
 	}
-	if connected && d.Why != "router-gone" {
+	if connected && d.Why != dialreason.RouterGone {
 		o.lost = nil
 		o.retry = nil
 		o.disconnected = nil

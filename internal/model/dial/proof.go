@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 )
 
 // SuccessAt returns a line that shows a successful dial of a service: the first from a time on or, if those dials were
@@ -43,7 +45,8 @@ func (n *Network) LastFailure(service string) *event.Match {
 // NextTerminator returns the first line from about a time on in which a service gets a terminator, or nil.
 func (n *Network) NextTerminator(service string, from time.Time) *event.Match {
 	i := slices.IndexFunc(n.registered, func(m *event.Match) bool {
-		return m.Capture("service") == n.names.Services.Name(service) && from.Sub(n.timeOf(m)) <= event.Simultaneous
+		return m.Capture(capture.Service) == n.names.Services.Name(service) &&
+			from.Sub(n.timeOf(m)) <= event.Simultaneous
 	})
 	if i < 0 {
 		return nil
@@ -53,5 +56,5 @@ func (n *Network) NextTerminator(service string, from time.Time) *event.Match {
 
 // Scope reports what the reason for a failed dial concerns: only its client, or a missing terminator.
 func Scope(reason string) (isDenial, lacksHost bool) {
-	return slices.Contains(denials, reason), reason == "nobody-hosts"
+	return slices.Contains(denials, reason), reason == dialreason.NobodyHosts
 }

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/health"
 )
 
@@ -23,11 +24,12 @@ const (
 
 func (o *observation) reach() Reach {
 	switch {
-	case o.reason == "host-refused" || o.step == "server":
+	case o.reason == dialreason.HostRefused || o.step == "server":
 		return ReachedHost
-	case o.reason == "nobody-hosts":
+	case o.reason == dialreason.NobodyHosts:
 		return ReachedController
-	case o.reason == "unanswered" || o.reason == "no-router" || o.step == "client-login" || o.step == "client-session":
+	case o.reason == dialreason.Unanswered || o.reason == dialreason.NoRouter || o.step == "client-login" ||
+		o.step == "client-session":
 		return ReachedNothing
 	}
 	return UnknownReach

@@ -9,6 +9,8 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
@@ -23,7 +25,7 @@ func (n *Network) Recovery(e *health.Outage) (at time.Time) {
 	routes := map[route]string{}
 	for i, o := range failures {
 		if i == len(failures)-1 {
-			if o.service == "" && o.capture("to") != "" { // the client's next success may end at another router
+			if o.service == "" && o.capture(capture.To) != "" { // the client's next success may end at another router
 				return time.Time{}
 			}
 			routes[o.route()] = o.reason
@@ -99,7 +101,7 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 		rec.At = firstKnown(rec.Dialed, n.nextRepair(r.service, reason, failures))
 	}
 
-	if reason == "nobody-hosts" && len(signs) == 0 {
+	if reason == dialreason.NobodyHosts && len(signs) == 0 {
 		signs = n.hostedAt[r.service]
 	}
 	workedOnlyBefore := len(signs) > 0 && signs[len(signs)-1].Sub(last) < event.Simultaneous
@@ -126,7 +128,7 @@ func (n *Network) nextRepair(service, reason string, e *health.Outage) (at time.
 	if isServiceWide(reason) {
 		at = e.NextRepair(n.hostedAt[service])
 	}
-	if reason == "router-gone" && !n.awaitsHost(service, e) {
+	if reason == dialreason.RouterGone && !n.awaitsHost(service, e) {
 		at = firstKnown(at, n.routerReturn(e.From, e.Last))
 	}
 	return at
@@ -242,11 +244,14 @@ func (n *Network) failuresBefore(m *event.Match, period time.Duration) []*observ
 }
 
 // isServiceWide reports whether a reason affects every client alike, so that the success of any client ends the outage.
-func isServiceWide(reason string) bool { return reason == "nobody-hosts" || reason == "router-gone" }
+func isServiceWide(reason string) bool {
+	return reason == dialreason.NobodyHosts || reason == dialreason.RouterGone
+}
 
 // denials are the reasons that depend on who dials, or from where.
 var denials = []string{
-	"mfa", "no-policy", "no-router", "not-logged-in", "not-permitted", "posture", "router-not-allowed",
+	dialreason.MFA, dialreason.NoPolicy, dialreason.NoRouter, dialreason.NotLoggedIn, dialreason.NotPermitted,
+	dialreason.Posture, dialreason.RouterNotAllowed,
 }
 
 // isDenial reports whether the failure o concerns only its client, so that another client's success says nothing about

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 )
 
 // A ServiceState is how a service is at the end of the logs.
@@ -123,9 +124,9 @@ func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis
 		s.Incident = n.threatTo(d, current)
 	}
 	switch {
-	case d.Dials == 0 && (namesService || d.isBlocked() && d.Why != "not-caught"):
+	case d.Dials == 0 && (namesService || d.isBlocked() && d.Why != dialreason.NotCaught):
 		s.Status = diagnosis.DialsFail
-	case s.Incident != nil && d.Why == "not-offered":
+	case s.Incident != nil && d.Why == dialreason.NotOffered:
 		s.Status = diagnosis.DialsFail
 	case s.Incident != nil && d.Dials > 0 && s.Incident.From.After(d.lastAttempt()):
 		s.Status = diagnosis.DialsOutdated
@@ -147,7 +148,8 @@ func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis
 // nil. Either a client has lost the service, or a node that dials or hosts it fails dials of unknown services.
 func (n *Network) threatTo(d *Dial, incidents []*diagnosis.Diagnosis) *diagnosis.Diagnosis {
 	for _, f := range incidents {
-		if d.Why == "not-offered" && f.Concerns(&diagnosis.Subject{Kind: diagnosis.ServiceKind, Name: d.Service}) {
+		if d.Why == dialreason.NotOffered &&
+			f.Concerns(&diagnosis.Subject{Kind: diagnosis.ServiceKind, Name: d.Service}) {
 			return f
 		}
 		if f.Impact == nil || !f.Impact.FailsDials || len(f.Impact.Services) > 0 {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/health"
 )
 
@@ -49,10 +51,10 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 			if o.ok || o.firstTime().IsZero() {
 				continue
 			}
-			if router := o.capture("to"); router != "" && o.service == "" {
+			if router := o.capture(capture.To); router != "" && o.service == "" {
 				byRouter[router] = append(byRouter[router], o)
 			}
-			if o.reason == "no-router" || o.reason == "unanswered" && (o.service == "" || o.isAbort) {
+			if o.reason == dialreason.NoRouter || o.reason == dialreason.Unanswered && (o.service == "" || o.isAbort) {
 				stranded = append(stranded, o)
 			}
 		}
@@ -92,5 +94,6 @@ func poolOf(dials []*observation) health.Pool {
 // isFinal reports whether a failure ends its dial. A line from or about the terminating router is about one attempt,
 // which may be retried.
 func (o *observation) isFinal() bool {
-	return o.loggedBy == "controller" && o.capture("egress") == "" || stepIndex(o.loggedBy) < stepIndex("controller")
+	return o.loggedBy == "controller" && o.capture(capture.Egress) == "" ||
+		stepIndex(o.loggedBy) < stepIndex("controller")
 }

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/health"
 )
 
@@ -172,7 +173,7 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 			if linksDown && o.step == "path" {
 				return false
 			}
-			noRoute := o.step == "path" || o.reason == "no-router"
+			noRoute := o.step == "path" || o.reason == dialreason.NoRouter
 			cutOff := noRoute || o.step == "client-login" || o.controllerUnreachable()
 			return !cutOff || !slices.Contains(nodes, o.log.node.Name)
 		})
@@ -186,7 +187,7 @@ func (n *Network) ServicesCutOff(nodes []string, linksDown bool, from, to time.T
 // ServicesBehind returns the services with dials, within a period, that failed because one of some routers was offline.
 func (n *Network) ServicesBehind(routers []string, from, to time.Time) (services []string) {
 	for _, service := range textutil.SortedKeys(n.byService) {
-		isOffline := func(o *observation) bool { return o.reason == "router-gone" }
+		isOffline := func(o *observation) bool { return o.reason == dialreason.RouterGone }
 		if !slices.ContainsFunc(selectDials(n.outcomes(service), false, from, to), isOffline) {
 			continue
 		}

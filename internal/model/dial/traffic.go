@@ -7,6 +7,8 @@ import (
 
 	"zlog/internal/base/panics"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/connection"
 )
@@ -63,9 +65,9 @@ func (l *processLog) latestDials() (dials []clock.Dial) {
 // subjects returns what o can have in common with a line in another log about the same dial.
 func (o *observation) subjects() (subjects []clock.Subject) {
 	add := func(key string, weight int) { subjects = append(subjects, clock.Subject{Key: key, Weight: weight}) }
-	if conn := o.capture("conn"); o.circuit != 0 {
+	if conn := o.capture(capture.Conn); o.circuit != 0 {
 		add(o.circuitName(), clock.ByCircuit)
-	} else if conn != "" && (o.reason != "unanswered" || o.service == "") {
+	} else if conn != "" && (o.reason != dialreason.Unanswered || o.service == "") {
 		add("connection "+conn, clock.ByConnection)
 	}
 	reachedHost := o.loggedBy == "host" || o.loggedBy == "egress-router" && o.ok

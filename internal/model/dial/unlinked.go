@@ -8,6 +8,8 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 	"zlog/internal/model/process"
@@ -20,14 +22,14 @@ func (n *Network) UnlinkingRestart(from, to time.Time) *event.Match {
 	d := &Dial{}
 	for _, l := range n.orderedLogs {
 		d.failing = append(d.failing, generic.Filter(selectDials(l.observations, false, from, to),
-			func(o *observation) bool { return o.reason == "no-path" })...)
+			func(o *observation) bool { return o.reason == dialreason.NoPath })...)
 	}
 	if len(d.failing) == 0 {
 		return nil
 	}
 	sortByTime(d.failing)
 	last := d.lastFailure()
-	for _, end := range []string{"to", "from"} {
+	for _, end := range []string{capture.To, capture.From} {
 		for _, l := range n.logsOfRouter(n.routers.Name(last.capture(end))) {
 			if !last.isComparableWith(l) {
 				continue

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/clock"
 	"zlog/internal/model/intake"
@@ -114,10 +115,10 @@ func (g *logGroup) joinByConnections(s unionFind) {
 	incoming := map[connectionKey][]int{}
 	for i, l := range g.logs {
 		for _, m := range l.firstConnections() {
-			peer := m.Capture("peer")
+			peer := m.Capture(capture.Peer)
 			step := m.Time.UnixNano() / int64(raftlog.SimultaneousWithin)
 			for _, id := range l.ids {
-				for _, at := range []string{m.Capture("address"), ""} {
+				for _, at := range []string{m.Capture(capture.Address), ""} {
 					k := connectionKey{id, peer, at, step}
 					outgoing[k] = append(outgoing[k], i)
 				}
@@ -147,7 +148,7 @@ func (g *logGroup) joinByConnections(s unionFind) {
 func (l *logSummary) firstConnections() []*event.Match {
 	var out []*event.Match
 	for m := range l.Lines() {
-		if m.Effect == effect.PeerConnected && m.Capture("peer") != "" && len(out) < raftlog.MaxClues {
+		if m.Effect == effect.PeerConnected && m.Capture(capture.Peer) != "" && len(out) < raftlog.MaxClues {
 			out = append(out, m)
 		}
 	}

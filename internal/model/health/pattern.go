@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 )
 
 // The thresholds at which brief episodes add up to an outage, by their row in alarms. The first group is for
@@ -124,8 +125,8 @@ func (r *Retries) requestSuccesses(s Subject) (times []time.Time, logged bool) {
 		times, _ = r.Dials.RouteSuccesses(s.Lines) // such as a terminator that another controller created
 		return slices.SortedFunc(slices.Values(slices.Concat(s.Successes, times)), time.Time.Compare), true
 	}
-	service := s.Lines[0].Capture("service")
-	isOther := func(m *event.Match) bool { return m.Capture("service") != service }
+	service := s.Lines[0].Capture(capture.Service)
+	isOther := func(m *event.Match) bool { return m.Capture(capture.Service) != service }
 	if !r.AtHost || slices.ContainsFunc(s.Lines, isOther) {
 		return nil, false
 	}

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/health"
 	"zlog/rules"
 )
@@ -39,7 +40,7 @@ func (hist *History) findWakings(set *rules.Set) health.Wakings {
 	return health.FindWakings(series, until, func(m *event.Match) bool {
 		m = m.Quotable()
 		if _, known := lacksDNS[m]; !known {
-			r := set.InnermostReason(cmp.Or(m.Capture("error"), m.Text))
+			r := set.InnermostReason(cmp.Or(m.Capture(capture.Error), m.Text))
 			lacksDNS[m] = r != nil && r.Class == rules.DNS
 		}
 		return lacksDNS[m]

@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/record"
 	"zlog/internal/input/streams"
@@ -83,10 +84,11 @@ func (c *Collector) Add(line ...*event.Match) {
 		}
 		if m.Effect == effect.Applied {
 			c.addAppliedCount(m.Source, 1)
-			s.addApplied(raftlog.ParseIndex(m.Capture("index")), m.Line, m.Time, c.internCommand(m.Capture("type")))
+			s.addApplied(raftlog.ParseIndex(m.Capture(capture.Index)), m.Line, m.Time,
+				c.internCommand(m.Capture(capture.Type)))
 		}
 		if m.Effect == effect.ApplyFailed && len(s.failed) < MaxApplied {
-			s.failed[raftlog.ParseIndex(m.Capture("index"))] = true
+			s.failed[raftlog.ParseIndex(m.Capture(capture.Index))] = true
 		}
 		if m.Effect != effect.Applied || m.Silence > 0 {
 			kept = append(kept, m)

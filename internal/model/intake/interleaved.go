@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -26,11 +27,11 @@ func (s *Stream) interleavedIDs() []string {
 			ended = true
 		}
 		ended = ended || i > 0 && m.Time.Before(s.Matches[i-1].Time.Add(-2*time.Second))
-		id := m.Capture("id")
+		id := m.Capture(capture.ID)
 		if m.Effect != effect.Started || id == "" {
 			continue
 		}
-		otherStillRuns := last != nil && !ended && last.Capture("id") != id
+		otherStillRuns := last != nil && !ended && last.Capture(capture.ID) != id
 		if otherStillRuns && (m.Time.Sub(last.Time) < concurrentStartWindow || slices.Contains(ids, id)) {
 			mixed = true
 		}
@@ -70,7 +71,7 @@ func splitByID(st *Stream) []*Stream {
 		if m.Effect != effect.Started {
 			continue
 		}
-		got := m.Capture("id")
+		got := m.Capture(capture.ID)
 		if got == "" || got == id {
 			continue
 		}

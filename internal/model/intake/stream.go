@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 )
@@ -61,7 +62,7 @@ func (s *Stream) IsCompanion() bool { return s.Pieces[0].Device.Role == diagnosi
 func (s *Stream) StatedID() string {
 	for _, m := range s.Matches {
 		if m.Effect == effect.Started || m.Effect == effect.Named {
-			if id := m.Capture("id"); id != "" {
+			if id := m.Capture(capture.ID); id != "" {
 				return id
 			}
 		}

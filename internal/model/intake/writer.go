@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/raftlog"
@@ -116,7 +117,7 @@ func ConnectionTimes(a, b *Writer, what effect.Effect) []time.Time {
 	}
 	var out []time.Time
 	for m := range a.Lines() {
-		if m.Effect == what && m.Capture("peer") == b.ID && len(out) < raftlog.MaxClues {
+		if m.Effect == what && m.Capture(capture.Peer) == b.ID && len(out) < raftlog.MaxClues {
 			out = append(out, m.Time)
 		}
 	}
@@ -135,7 +136,7 @@ func WriterIDs(parts []*Stream) map[*Stream]string {
 		ids[st] = st.StatedID()
 		named[ids[st]] = true
 		for _, m := range st.Matches {
-			for _, sv := range raftlog.ParseServers(m.Capture("servers")) {
+			for _, sv := range raftlog.ParseServers(m.Capture(capture.Servers)) {
 				members[sv.Address] = sv.ID
 			}
 		}
@@ -154,7 +155,7 @@ func WriterIDs(parts []*Stream) map[*Stream]string {
 	}
 	for _, st := range parts {
 		for i := 0; i < len(st.Matches) && ids[st] == ""; i++ {
-			if id := members[st.Matches[i].Capture("self")]; id != "" && named[id] {
+			if id := members[st.Matches[i].Capture(capture.Self)]; id != "" && named[id] {
 				ids[st] = id
 			}
 		}

@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/clock"
@@ -295,7 +296,7 @@ func breakLastMatchTieByText(ms []*event.Match) {
 func filterSignificant(all []*event.Match) []*event.Match {
 	out := make([]*event.Match, 0, len(all)/2)
 	for _, m := range all {
-		if m.Effect != "" || m.Capture("servers") != "" || m.Capture("list") != "" {
+		if m.Effect != "" || m.Capture(capture.Servers) != "" || m.Capture(capture.List) != "" {
 			out = append(out, m)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/input/streams"
 )
@@ -166,7 +167,7 @@ func (s *Set) FindNode(id, address string) *Node {
 
 // PeerOf returns the node that m names as its peer, or nil.
 func (s *Set) PeerOf(m *event.Match) *Node {
-	return s.FindNode(m.Capture("peer"), m.Capture("address"))
+	return s.FindNode(m.Capture(capture.Peer), m.Capture(capture.Address))
 }
 
 // WithID returns every node that has an ID.
@@ -191,7 +192,7 @@ func (s *Set) MentionsOf(n *Node) []*event.Match { return s.mentions[n] }
 func (s *Set) indexPeerMentions() {
 	for _, m := range s.Significant {
 		peer := s.PeerOf(m)
-		for i, n := range []*Node{peer, s.FindNode(m.Capture("leader"), "")} {
+		for i, n := range []*Node{peer, s.FindNode(m.Capture(capture.Leader), "")} {
 			alreadyIndexed := i > 0 && n == peer
 			if n != nil && n.Name != m.Node && !alreadyIndexed {
 				s.mentions[n] = append(s.mentions[n], m)

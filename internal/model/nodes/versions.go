@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/data/event/fact"
 )
@@ -64,11 +65,11 @@ func (s *Set) ControllerVersions() map[string]string {
 		}
 		for _, m := range n.Matches {
 			if m.Effect == effect.Started {
-				note(n.Name, m.Capture("version"), m.At)
+				note(n.Name, m.Capture(capture.Version), m.At)
 			} else if m.Effect == effect.ReadOnly {
-				note(n.Name, m.Capture("local"), m.LastAt)
-				peer := m.Capture("peer")
-				note(cmp.Or(s.Inventory.ControllerName(peer), peer), m.Capture("version"), m.LastAt)
+				note(n.Name, m.Capture(capture.Local), m.LastAt)
+				peer := m.Capture(capture.Peer)
+				note(cmp.Or(s.Inventory.ControllerName(peer), peer), m.Capture(capture.Version), m.LastAt)
 			}
 		}
 	}
@@ -94,10 +95,10 @@ func (n *Node) LastVersion() string {
 		return n.Version
 	}
 	for _, m := range slices.Backward(n.Matches) {
-		if v := m.Capture("release"); v != "" {
+		if v := m.Capture(capture.Release); v != "" {
 			return v
 		}
-		if v := m.Capture("local"); v != "" && m.Effect == effect.ReadOnly {
+		if v := m.Capture(capture.Local); v != "" && m.Effect == effect.ReadOnly {
 			return v
 		}
 	}

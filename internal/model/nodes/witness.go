@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/streams"
 	"zlog/internal/model/clock"
@@ -71,7 +72,7 @@ func (n *Node) connectedPeers(ids map[string]*Node) []*Node {
 		if m.Effect != effect.PeerConnected && m.Effect != effect.PeerDisconnected {
 			continue
 		}
-		if o := ids[m.Capture("peer")]; o != nil && o != n && !slices.Contains(out, o) {
+		if o := ids[m.Capture(capture.Peer)]; o != nil && o != n && !slices.Contains(out, o) {
 			out = append(out, o)
 			if len(out) == witnessSampleSize {
 				return out

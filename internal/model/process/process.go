@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -183,7 +184,7 @@ func (l *Lifetime) noteStartupOrExit(m *event.Match) {
 	switch m.Effect {
 	case effect.Started:
 		l.Start = m
-		l.Version = m.Capture("version")
+		l.Version = m.Capture(capture.Version)
 		if l.Blank == nil {
 			l.From = m.At
 		}

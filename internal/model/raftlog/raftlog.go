@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 )
 
@@ -70,12 +71,12 @@ func ShowsPeerContact(m *event.Match) bool {
 
 // FollowsLeader reports whether m shows that its writer began to follow a leader, and names that leader.
 func FollowsLeader(m *event.Match) bool {
-	return m.Effect == effect.BecameFollower && m.Capture("leader") != ""
+	return m.Effect == effect.BecameFollower && m.Capture(capture.Leader) != ""
 }
 
 // IsConnectionRefused reports whether m shows that a dial to a peer failed with connection refused.
 func IsConnectionRefused(m *event.Match) bool {
-	return m.Effect == effect.Unreachable && m.Capture("why") == "refused"
+	return m.Effect == effect.Unreachable && m.Capture(capture.Why) == "refused"
 }
 
 // ShowsStartupComplete reports whether only a fully started process logs m.

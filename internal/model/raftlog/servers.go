@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 )
 
 // Server is one entry of a Raft configuration.
@@ -77,11 +78,11 @@ func ListIndex(text string) uint64 {
 
 // StoresEmptyList reports whether m has the member list of a controller without Raft state.
 func StoresEmptyList(m *event.Match) bool {
-	list := m.Capture("list")
+	list := m.Capture(capture.List)
 	return listIndex.MatchString(list) && ListIndex(list) == 0 && len(ParseServers(list)) == 0
 }
 
 // ServersIn returns the members that a line lists, whether Raft or the controller logged it.
 func ServersIn(m *event.Match) []Server {
-	return ParseServers(m.Capture("servers") + m.Capture("list"))
+	return ParseServers(m.Capture(capture.Servers) + m.Capture(capture.List))
 }

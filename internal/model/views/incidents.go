@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
@@ -135,7 +136,7 @@ func (v *Views) peerBack(l loss) time.Time {
 	contacts := v.PeerContacts
 	first := sort.Search(len(contacts), func(i int) bool { return !contacts[i].At.Before(l.Last) })
 	for _, m := range contacts[first:] {
-		if m.Node != l.node.Name && v.Inventory.ControllerName(m.Capture("peer")) == l.Peer {
+		if m.Node != l.node.Name && v.Inventory.ControllerName(m.Capture(capture.Peer)) == l.Peer {
 			return m.At
 		}
 	}

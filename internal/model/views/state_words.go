@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
@@ -96,8 +97,8 @@ func describeRole(role process.Role, node string, at time.Time) string {
 		return "followed by " + line.Node
 	case line.Effect == effect.SteppedDown:
 		return "stepped down"
-	case line.Capture("leader") != "":
-		return "following " + line.Capture("leader")
+	case line.Capture(capture.Leader) != "":
+		return "following " + line.Capture(capture.Leader)
 	}
 	return "leader not logged"
 }

@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/record"
@@ -158,7 +159,7 @@ func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) 
 				}
 				continue
 			}
-			if m.Capture("connection-type") != "" {
+			if m.Capture(capture.ConnectionType) != "" {
 				traced = append(traced, withEffect(m, effect.DialName))
 			}
 			explained = explained || explains(set, m)

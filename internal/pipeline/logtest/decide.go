@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -21,7 +22,7 @@ func NewScope(set *rules.Set, log string) *finding.Scope {
 	for _, m := range in.Matches {
 		if _, seen := ends[m.Node]; !seen {
 			in.Nodes = append(in.Nodes, diagnosis.Node{
-				Name: m.Node, Kind: kinds[m.Node[0]], ID: m.Capture("id"), Version: m.Capture("version"),
+				Name: m.Node, Kind: kinds[m.Node[0]], ID: m.Capture(capture.ID), Version: m.Capture(capture.Version),
 			})
 		}
 		ends[m.Node], ends[""] = m.At, m.At

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/nodes"
@@ -78,12 +79,12 @@ func dataOriginOf(n *nodes.Node) dataOrigin {
 		case effect.Blank:
 			h = dataOrigin{blank: m}
 		case effect.Configured:
-			if len(raftlog.ParseServers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
+			if len(raftlog.ParseServers(m.Capture(capture.Servers))) > 0 && h.joined == nil && h.own == nil {
 				h.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
 			isUninitialized := h.blank != nil && h.own == nil
-			if isUninitialized && (m.Effect == effect.LogShort || m.Capture("leader") != "") {
+			if isUninitialized && (m.Effect == effect.LogShort || m.Capture(capture.Leader) != "") {
 				h.joined = m
 			}
 		}
@@ -161,7 +162,7 @@ func (logs logChecker) checkClusterIDs(j *nodes.Node, members []*nodes.Node) dia
 		if m.Effect == effect.RefusedCluster {
 			return cite(c.Problem(logs.recipeForExistingData(j, members),
 				"%s (cluster %s) rejected a peer from cluster %s.",
-				m.Node, m.Capture("ours"), m.Capture("theirs")), m)
+				m.Node, m.Capture(capture.Ours), m.Capture(capture.Theirs)), m)
 		}
 	}
 	if j.ClusterID == "" {
@@ -204,10 +205,10 @@ func checkVersions(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckReachable
 	for _, m := range logs.Matches {
-		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
+		dialed := j.Address != "" && m.Node != j.Name && m.Capture(capture.Address) == j.Address
 		if m.Effect == effect.Unreachable && dialed && logs.laterConnection(m, j) == nil {
 			return cite(c.Problem("preflight-test-port", "%s cannot reach %s at %s (%s).",
-				m.Node, j.Name, j.Address, m.Capture("why")), m)
+				m.Node, j.Name, j.Address, m.Capture(capture.Why)), m)
 		}
 	}
 	for _, m := range members {
@@ -217,7 +218,7 @@ func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagno
 		}
 	}
 	for _, m := range logs.Matches {
-		if m.Effect == effect.PeerConnected && m.Capture("peer") == j.ID && j.ID != "" {
+		if m.Effect == effect.PeerConnected && m.Capture(capture.Peer) == j.ID && j.ID != "" {
 			return cite(c.OK("%s has connected to %s.", m.Node, j.Name), m)
 		}
 	}
@@ -228,7 +229,7 @@ func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagno
 func (logs logChecker) laterConnection(failed *event.Match, j *nodes.Node) *event.Match {
 	for _, m := range logs.Matches {
 		connectedLater := m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At)
-		if connectedLater && m.Capture("peer") == j.ID {
+		if connectedLater && m.Capture(capture.Peer) == j.ID {
 			return m
 		}
 	}
@@ -238,13 +239,13 @@ func (logs logChecker) laterConnection(failed *event.Match, j *nodes.Node) *even
 func (logs logChecker) checkCertificates(j *nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckCertificates
 	for _, m := range logs.Matches {
-		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
+		if m.Effect == effect.Unreachable && m.Capture(capture.Why) == "certificate" {
 			return cite(c.Problem("preflight-diagnose", "%s rejected the certificate at %s.", m.Node,
-				m.Capture("address")), m)
+				m.Capture(capture.Address)), m)
 		}
 	}
 	for _, m := range logs.Matches {
-		if m.Effect == effect.PeerConnected && (m.Capture("peer") == j.ID || m.Node == j.Name) {
+		if m.Effect == effect.PeerConnected && (m.Capture(capture.Peer) == j.ID || m.Node == j.Name) {
 			return cite(c.OK("A TLS handshake between %s and a peer has succeeded.", j.Name), m)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/model/dial"
 	"zlog/internal/model/raftlog"
 	"zlog/internal/model/status"
@@ -140,7 +141,7 @@ func (in *incident) services() (all []status.Subject) {
 			continue
 		}
 		for _, m := range in.rules.Match(line) {
-			_, reason, _ := strings.Cut(m.Capture("why"), " ")
+			_, reason, _ := strings.Cut(m.Capture(capture.Why), " ")
 			denied, unhosted := dial.Scope(reason)
 			isDenial, lacksHost = isDenial || denied, lacksHost || unhosted
 			isSilence = isSilence || dial.IsSilence(reason)

@@ -3,6 +3,9 @@ package effect
 import (
 	"slices"
 	"strings"
+
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/dialreason"
 )
 
 // A Capture is a value that zlog reads from the lines of an effect, or that a fact provides.
@@ -26,13 +29,10 @@ func (e Effect) Captures() []Capture {
 	return slices.Concat(captures[e], AnyValue(unread[e]), common, ConnectionCaptures)
 }
 
-// ConnectionType is the capture that marks a line as being about a connection.
-const ConnectionType = "connection-type"
-
-// ConnectionCaptures are read from any line that captures ConnectionType, with or without an effect.
+// ConnectionCaptures are read from any line that has capture.ConnectionType, with or without an effect.
 // pack/shared/connection-state.yaml describes them.
 var ConnectionCaptures = append(AnyValue("remote origin channel instance iteration"),
-	OneOf(ConnectionType, "authentication control-channel edge-router hosting link reported-link router"),
+	OneOf(capture.ConnectionType, "authentication control-channel edge-router hosting link reported-link router"),
 	OneOf("state", "up down failed removed cut"))
 
 // common lists the captures that zlog reads from a line whatever its effect is.
@@ -41,13 +41,8 @@ var common = AnyValue("address endpoint error identityId leader list member peer
 // stages are the stages of a dial, in order.
 const stages = "intercept client-login client-session ingress-router controller path egress-router host server"
 
-// reasons say why a dial failed at a stage. The diagnoses in pack/dial select dials by reason.
-const reasons = `bad-strategy host-barred host-left host-lost-router host-may-not host-not-logged-in
-	host-refused host-silent host-stopped internal-error key-unknown link-forgotten link-gone mfa misconfigured
-	name-unknown no-answer no-controller no-encryption no-host-config no-instance no-path no-policy
-	no-resources no-router no-session no-tunneling nobody-hosts not-allowed not-caught not-logged-in not-offered
-	not-permitted overlaps posture refused route-error route-timeout router-gone router-not-allowed router-stopped
-	routers-silent service-unknown stale-session unanswered unknown unreachable`
+// reasons say why a dial failed at a stage.
+var reasons = strings.Join(dialreason.All, " ")
 
 // DialStep and DialWhy are the two words of a dial's "why", which the fact dial-fails provides separately.
 var (

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/evidence"
 	"zlog/internal/pipeline/decide/finding"
@@ -85,7 +86,7 @@ func LogsForChecks(s *finding.Scope, all []*finding.Candidate) evidence.Logs {
 		case effect.BecameLeader, effect.SeesLeader, effect.Leads:
 			logs.HasLeader = true
 		case effect.BecameFollower:
-			logs.HasLeader = m.Capture("leader") != ""
+			logs.HasLeader = m.Capture(capture.Leader) != ""
 		case effect.BecameCandidate, effect.LostLeader, effect.Leaderless, effect.SteppedDown:
 			logs.HasLeader = false
 		case effect.ReadOnly, effect.ReadWrite:
@@ -131,13 +132,13 @@ func joiningControllers(s *finding.Scope, all []*finding.Candidate) []string {
 	}
 	var dialed, refusing, added, bootstrapped []string
 	for _, m := range event.Logged(lines...) {
-		switch address := m.Capture("address"); {
+		switch address := m.Capture(capture.Address); {
 		case m.Effect == effect.RefusedCluster && address != "": // a member dials the controller that it adds
 			dialed = append(dialed, address)
 		case m.Effect == effect.RefusedCluster:
 			refusing = append(refusing, m.Node)
 		case m.Effect == effect.MembersChanged && address != "":
-			added = []string{m.Capture("member"), address}
+			added = []string{m.Capture(capture.Member), address}
 		case !slices.Contains(bootstrapped, m.Node) && slices.Contains(s.History.Bootstraps(), m):
 			bootstrapped = append(bootstrapped, m.Node)
 		}

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -60,7 +61,7 @@ func succeededLater(c *finding.Linked) bool {
 		successes = slices.Concat(successes, op.Success)
 	}
 	last := c.LastLine()
-	address := last.Capture("address")
+	address := last.Capture(capture.Address)
 	return slices.ContainsFunc(successes, func(id string) bool {
 		return slices.ContainsFunc(c.Scope.Of(id), func(m *event.Match) bool {
 			laterOnSameNode := m.Node == last.Node && m.At.After(last.LastAt)

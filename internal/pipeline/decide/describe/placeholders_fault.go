@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 	"zlog/rules/fill"
@@ -113,7 +114,7 @@ func (c faultContext) proxy() string {
 	if c.fault.Trigger == nil {
 		return ""
 	}
-	return c.fault.Trigger.Capture("proxy")
+	return c.fault.Trigger.Capture(capture.Proxy)
 }
 
 // mainError returns the most frequent error. An error of trust takes precedence, since it says why handshakes fail.

@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/nodes"
 	"zlog/internal/pipeline/decide/finding"
@@ -19,7 +20,7 @@ import (
 func loggedValues(s *finding.Scope, sig *rules.Signature, line *event.Match) fill.ValueFunc {
 	actual := map[string]string{}
 	if port := s.Dials.ActualPort(line); port != "" {
-		server := line.Capture("server")
+		server := line.Capture(capture.Server)
 		actual["port"], actual[".port"] = port, port
 		if i := strings.LastIndexByte(server, ':'); i >= 0 {
 			actual["server"] = server[:i+1] + port
@@ -58,7 +59,7 @@ func ownEndpointsFile(c *finding.Linked) string {
 		return ""
 	}
 	for _, m := range slices.Backward(c.Scope.Matches) {
-		if file := m.Capture("endpointsFile"); m.Node == n.Name && file != "" {
+		if file := m.Capture(capture.EndpointsFile); m.Node == n.Name && file != "" {
 			return file
 		}
 	}

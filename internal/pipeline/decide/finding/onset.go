@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 	"zlog/internal/model/raftlog"
@@ -61,7 +62,7 @@ func (c *Linked) beginsWithChange() bool {
 	}
 	failsAtStart := func(m *event.Match) bool {
 		sig := c.Scope.Rules.Signature(m.Signature)
-		isFailedDial := m.Effect == effect.Dial && m.Capture("went") != "ok" // its signature is informational
+		isFailedDial := m.Effect == effect.Dial && m.Capture(capture.Went) != "ok" // its signature is informational
 		return m.At.Sub(c.From.Time) <= event.Nearby && (isFailedDial || sig == nil || sig.Severity != diagnosis.Info)
 	}
 	return !slices.ContainsFunc(c.Incident.Members,

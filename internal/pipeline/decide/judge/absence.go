@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -32,9 +33,10 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 	if !endsProcess && !slices.Contains(c.Rule.Explains, id) {
 		return false
 	}
-	name := absence.Capture("member")
+	name := absence.Capture(capture.Member)
 	isAboutMember := func(m *event.Match) bool {
-		return endsProcess && m.Node == name || j.Peer(m) == name || m.Capture("address") == absence.Capture("address")
+		return endsProcess && m.Node == name || j.Peer(m) == name ||
+			m.Capture(capture.Address) == absence.Capture(capture.Address)
 	}
 	return slices.ContainsFunc(solutions(c), func(a *solve.Solution) bool {
 		from, to := a.Span()

@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -27,7 +28,7 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == rules.RaftLayer
 	for _, m := range ms {
 		// Failures to reach an address that the cluster no longer uses are reported by the rules about its history.
-		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture("address"))
+		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture(capture.Address))
 		timed := allRetried
 		for i := range all {
 			if holds[i](m) {

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/dialreason"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/change"
 	"zlog/internal/model/health"
@@ -17,8 +18,11 @@ import (
 
 // stepsOfLayer maps a layer to the word with which pack/dial/changes.yaml says that a change can break that layer.
 var stepsOfLayer = map[rules.Layer]string{
-	rules.TrustLayer: "no-controller", rules.ControlLayer: "no-controller", rules.APILayer: "client-login",
-	rules.LinkLayer: "no-path", rules.EdgeLayer: "no-router",
+	rules.TrustLayer:   dialreason.NoController,
+	rules.ControlLayer: dialreason.NoController,
+	rules.APILayer:     "client-login",
+	rules.LinkLayer:    dialreason.NoPath,
+	rules.EdgeLayer:    dialreason.NoRouter,
 }
 
 // An onset is the beginning of an incident, against which the preceding changes are weighed.

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/pipeline/decide/finding"
@@ -155,7 +156,7 @@ func (n *network) isWarning(signature string) bool {
 
 // isLoss reports whether the line of an edge says that a connection went down.
 func isLoss(e finding.Edge) bool {
-	state := connection.State(e.Line.Capture("state"))
+	state := connection.State(e.Line.Capture(capture.State))
 	return state == connection.Down || state == connection.Failed
 }
 

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/table"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/nodes"
@@ -83,7 +84,7 @@ func (n *network) areRetired(routers inventory.Set) bool {
 	return len(routers) > 0 && generic.Every(routers.Sorted(), func(router *inventory.Entity) bool {
 		last := n.History.PeriodsOf(router.Name).Last()
 		return last.State == diagnosis.MemberStopped && slices.ContainsFunc(deletions, func(m *event.Match) bool {
-			deleted := n.Inventory.Find(inventory.Router, m.Capture("routerId"))
+			deleted := n.Inventory.Find(inventory.Router, m.Capture(capture.RouterIDField))
 			return deleted == router.Resolve() && m.At.After(last.Since)
 		})
 	})

@@ -13,6 +13,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/evidence"
 	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
@@ -133,9 +134,9 @@ func newInquiry(c *finding.Linked, state *evidence.State) *inquiry {
 		q.names = hosts.Names()
 	}
 	if isSymptomOfFault(c, instanceFault) {
-		q.instance = new(q.value("instance-id"))
+		q.instance = new(q.value(capture.InstanceID))
 	}
-	if from, to := q.value("from"), q.value("to"); from != "" && to != "" {
+	if from, to := q.value(capture.From), q.value(capture.To); from != "" && to != "" {
 		q.routers = []string{from, to}
 	}
 	return q
@@ -214,7 +215,7 @@ func (q *inquiry) values(service string, about []string) map[string]string {
 	if q.instance != nil {
 		values["instance"] = *q.instance
 	}
-	values["router"] = q.value("router")
+	values["router"] = q.value(capture.Router)
 	if online := q.c.Incident.OnlineRouters; len(online) > 0 {
 		values["router"] = online[0]
 	}
@@ -356,8 +357,8 @@ func (q *inquiry) rejectedPorts(service string) []int {
 	ports, since := map[int]bool{}, q.c.From.Add(-event.Nearby)
 	for _, id := range text.Symptoms {
 		for _, m := range q.c.Scope.Of(id) {
-			port, err := strconv.Atoi(m.Capture("rejected-port"))
-			named := q.state.ServiceName(cmp.Or(m.Capture("service"), m.Capture("serviceId")))
+			port, err := strconv.Atoi(m.Capture(capture.RejectedPort))
+			named := q.state.ServiceName(cmp.Or(m.Capture(capture.Service), m.Capture(capture.ServiceIDField)))
 			if err == nil && named == q.state.ServiceName(service) && !m.At.Before(since) {
 				ports[port] = true
 			}
