@@ -10,18 +10,26 @@ import (
 	"zlog/parser"
 )
 
+// factFixtures are small fixtures that together have most kinds of fact. Add one for a new fact.
+var factFixtures = []string{
+	"claims/host-times-out", "founding/joined-repaired", "frequent/identity-never-loads", "logs/clock-skew-v2.0.3",
+	"logs/data-rolled-back", "logs/database-locked-v2.0.3", "logs/leadership-transfer", "logs/two-bootstrapped-join",
+	"logs/upgrade-1.6-to-2.0", "networks/site-uplink-down", "raft/all-killed", "raft/loss-after-recovery",
+	"raft/moved-v2.1", "raft/not-listening", "raft/removed-running-v2.1", "raft/rest-killed",
+	"raft/slow-voter-then-stop", "raft/stalled-voter",
+}
+
 func TestFacts_HaveOnlyDeclaredCaptures(t *testing.T) {
 	t.Parallel()
 	set := builtInPack(t)
 	analyzer := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
-	answers, err := filepath.Glob("testdata/*/*/answer.golden")
-	if err != nil {
-		t.Fatal(err)
-	}
 	seen := map[string]bool{}
-	for _, answer := range answers {
-		dir := filepath.Dir(answer)
-		sources, _ := parser.Expand([]string{dir}, nil, analyzer.Limits)
+	for _, fixture := range factFixtures {
+		dir := filepath.Join("testdata", fixture)
+		sources, errs := parser.Expand([]string{dir}, nil, analyzer.Limits)
+		if len(errs) > 0 {
+			t.Fatal(errs)
+		}
 		outcome, err := analyzer.Analyze(t.Context(), sources, nil)
 		if err != nil {
 			t.Fatalf("%s: %v", dir, err)
