@@ -49,66 +49,132 @@ type Input struct {
 // Run fills in the findings and the verdict of r, which has the sources, nodes and unrecognized messages. It returns
 // the problems that the user's filters removed.
 func Run(in Input, r *diagnosis.Result) assess.Hidden {
-	var doubts []*finding.Judged
-	var undecided []diagnosis.Unassessed
-	listed := make([][]*finding.Candidate, len(in.Clusters))
-	for i, s := range in.Clusters {
-		found, open := candidates.FromLogs(s)
-		listed[i] = append(found, candidates.Doubts(s)...)
-		undecided = append(undecided, open...)
-	}
-	report := in.Evidence.Check(candidates.LogsForChecks(in.Whole, slices.Concat(listed...)), time.Now)
-	checks := candidates.FromChecks(in.Whole, report.Outcomes)
+	d := &decision{Input: in, result: r, ledger: judge.Ledger{}}
+	d.listCandidates()
+	d.judge()
+	d.link() // also ranks and divides
+	d.settle()
 
-	brief := make([]link.BriefFailures, len(in.Clusters))
-	judged := make([][]*finding.Judged, len(in.Clusters))
-	open := make([]assess.Open, len(in.Clusters))
-	ledger := judge.Ledger{}
-	for i, s := range in.Clusters {
-		result := judge.Run(s, listed[i])
-		judged[i], brief[i] = result.Found, result.Brief
-		open[i] = assess.Open{Scope: s, Client: in.Client, Unsettled: result.Unsettled}
-		for id, disposition := range result.Ledger {
-			ledger.Note(id, disposition)
-		}
-		doubts = append(doubts, finding.OfKind(judged[i], finding.Doubt)...)
-		judged[i] = slices.DeleteFunc(judged[i], func(c *finding.Judged) bool { return c.Kind == finding.Doubt })
-	}
-
-	linked := linkBySubject(in.Clusters, judged, judge.Checks(checks))
-	found := settle.Run(linked.Found, report)
-	for i, s := range in.Clusters {
-		brief[i] = append(brief[i], linked.Brief[s]...)
-		open[i].Unsettled = append(open[i].Unsettled, linked.Brief[s]...)
-		ledger.NoteBrief(brief[i])
-	}
-	var interruptions *diagnosis.Interruptions
-	var summary panics.Group // weeks of logs have thousands
-	summary.Go(func() {
-		for i, failures := range brief {
-			open[i].Bursts = failures.Bursts()
-			interruptions = interruptions.Merge(failures.Summarize(found))
-		}
-	})
-	planner := plan.New(r, in.Whole, found, report)
-	r.Diagnoses = planner.Findings(describe.Findings(r.Nodes, found, linked.Dropped, report.Outcomes))
-	r.Signatures = describe.Signatures(r, in.Clusters, found)
-	for _, s := range r.OtherMessages() {
-		s.Disposition = cmp.Or(ledger[s.ID], diagnosis.Harmless) // a signature that says more took its lines
-	}
+	var summary panics.Group // weeks of logs have thousands of interruptions
+	summary.Go(d.summarizeInterruptions)
+	d.describeAndPlan()
 	summary.Wait()
-	r.Interruptions = interruptions
-	r.NotAssessable = mergeUndecided(undecided)
-	unfiltered := slices.Clone(r.Diagnoses)
-	in.Complete(r, report)
 
-	hidden := findHidden(unfiltered, r.Diagnoses, found)
-	for i := range open {
-		open[i].Hidden = hidden
-		in.addDoubts(&open[i], r, doubts, planner)
-	}
-	assess.Run(r, open, in.firstUnknown(r, linked.All, planner))
+	hidden := d.completeAndFilter()
+	d.assess(hidden)
 	return hidden
+}
+
+// A decision holds what the stages have found so far, in the order in which they find it.
+type decision struct {
+	Input
+	result *diagnosis.Result
+
+	clusters      []*cluster
+	undecided     []diagnosis.Unassessed // the rules that the logs can neither confirm nor refute
+	report        *evidence.Report
+	checks        []*finding.Candidate // the failed checks in report
+	ledger        judge.Ledger
+	linked        link.Result
+	found         []*finding.Linked // with their causes settled
+	interruptions *diagnosis.Interruptions
+	planner       *plan.Planner
+}
+
+// A cluster is the part of a decision that rests on the logs of one cluster.
+type cluster struct {
+	scope      *finding.Scope
+	candidates []*finding.Candidate
+	judged     []*finding.Judged // the candidates that stand, other than doubts
+	doubts     []*finding.Judged
+	brief      link.BriefFailures
+	open       assess.Open
+}
+
+// listCandidates lists what could be a finding, first in the logs and then in the other evidence.
+func (d *decision) listCandidates() {
+	var inLogs []*finding.Candidate
+	for _, s := range d.Clusters {
+		listed, undecided := candidates.FromLogs(s)
+		listed = append(listed, candidates.Doubts(s)...)
+		d.clusters = append(d.clusters, &cluster{scope: s, candidates: listed})
+		d.undecided = append(d.undecided, undecided...)
+		inLogs = append(inLogs, listed...)
+	}
+	d.report = d.Evidence.Check(candidates.LogsForChecks(d.Whole, inLogs), time.Now)
+	d.checks = candidates.FromChecks(d.Whole, d.report.Outcomes)
+}
+
+// judge decides which candidates in the logs stand. It sets the doubts aside, because only assess uses them.
+func (d *decision) judge() {
+	for _, c := range d.clusters {
+		result := judge.Run(c.scope, c.candidates)
+		c.doubts = finding.OfKind(result.Found, finding.Doubt)
+		c.judged = generic.Filter(result.Found, func(j *finding.Judged) bool { return j.Kind != finding.Doubt })
+		c.brief = result.Brief
+		c.open = assess.Open{Scope: c.scope, Client: d.Client, Unsettled: result.Unsettled}
+		for id, disposition := range result.Ledger {
+			d.ledger.Note(id, disposition)
+		}
+	}
+}
+
+// link groups the findings into incidents. An incident that was only an interruption joins the brief failures.
+func (d *decision) link() {
+	d.linked = linkBySubject(d.clusters, judge.Checks(d.checks))
+	for _, c := range d.clusters {
+		interruptions := d.linked.Brief[c.scope]
+		c.brief = append(c.brief, interruptions...)
+		c.open.Unsettled = append(c.open.Unsettled, interruptions...)
+		d.ledger.NoteBrief(c.brief)
+	}
+}
+
+// settle confirms or refutes open causes with the output of the ziti CLI.
+func (d *decision) settle() {
+	d.found = settle.Run(d.linked.Found, d.report)
+}
+
+// summarizeInterruptions sums up the brief failures. It runs beside describeAndPlan, so it must not touch the result.
+func (d *decision) summarizeInterruptions() {
+	for _, c := range d.clusters {
+		c.open.Bursts = c.brief.Bursts()
+		d.interruptions = d.interruptions.Merge(c.brief.Summarize(d.found))
+	}
+}
+
+// describeAndPlan adds the findings, with their texts and steps, and the other known messages to the result.
+func (d *decision) describeAndPlan() {
+	r := d.result
+	d.planner = plan.New(r, d.Whole, d.found, d.report)
+	described := describe.Findings(r.Nodes, d.found, d.linked.Dropped, d.report.Outcomes)
+	r.Diagnoses = d.planner.Findings(described)
+	r.Signatures = describe.Signatures(r, d.Clusters, d.found)
+	for _, s := range r.OtherMessages() {
+		s.Disposition = cmp.Or(d.ledger[s.ID], diagnosis.Harmless) // a signature that says more took its lines
+	}
+}
+
+// completeAndFilter adds the interruptions and the limitations to the result, and applies the user's filters. It
+// returns the problems that the filters removed.
+func (d *decision) completeAndFilter() assess.Hidden {
+	r := d.result
+	r.Interruptions = d.interruptions
+	r.NotAssessable = mergeUndecided(d.undecided)
+	unfiltered := slices.Clone(r.Diagnoses)
+	d.Complete(r, d.report)
+	return findHidden(unfiltered, r.Diagnoses, d.found)
+}
+
+// assess gives the verdict.
+func (d *decision) assess(hidden assess.Hidden) {
+	var open []assess.Open
+	for _, c := range d.clusters {
+		c.open.Hidden = hidden
+		d.addDoubts(&c.open, c.doubts)
+		open = append(open, c.open)
+	}
+	assess.Run(d.result, open, d.firstUnknown())
 }
 
 // findHidden returns the findings in all that are not shown. found has their lines.
@@ -130,22 +196,22 @@ func findHidden(all, shown []diagnosis.Diagnosis, found []*finding.Linked) (hidd
 }
 
 // addDoubts describes the doubts of one cluster, except those that the user has accepted or excluded.
-func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*finding.Judged, planner *plan.Planner) {
+func (d *decision) addDoubts(open *assess.Open, doubts []*finding.Judged) {
 	describeDoubt := func(doubt *finding.Judged) (diagnosis.Diagnosis, bool) {
 		c := finding.NewLinked(doubt)
 		listed := func(sig diagnosis.Signature) bool { return sig.ID == c.ID }
-		if c.Scope != open.Scope || !in.Selected(c.Outline()) || !slices.ContainsFunc(r.Signatures, listed) {
+		if !d.Selected(c.Outline()) || !slices.ContainsFunc(d.result.Signatures, listed) {
 			return diagnosis.Diagnosis{}, false
 		}
-		return planner.Alone(describe.One(c, r.Nodes)), true
+		return d.planner.Alone(describe.One(c, d.result.Nodes)), true
 	}
 	isExcused := func(m *event.Match) bool { return open.Hidden.Excuses(open.Scope, m) }
 	for _, doubt := range doubts {
 		if generic.Every(doubt.Lines, isExcused) {
 			continue
 		}
-		if d, ok := describeDoubt(doubt); ok {
-			open.Doubts = append(open.Doubts, d)
+		if described, ok := describeDoubt(doubt); ok {
+			open.Doubts = append(open.Doubts, described)
 		}
 	}
 	open.Describe = func(lines []*event.Match) (diagnosis.Diagnosis, bool) {
@@ -154,20 +220,20 @@ func (in *Input) addDoubts(open *assess.Open, r *diagnosis.Result, doubts []*fin
 }
 
 // firstUnknown describes the unknown message that a reader should see first, or returns nil if there is none.
-func (in *Input) firstUnknown(r *diagnosis.Result, all []*finding.Linked, planner *plan.Planner) *diagnosis.Diagnosis {
-	unknown := slices.DeleteFunc(finding.OfKind(all, finding.Unknown), func(c *finding.Linked) bool {
-		return !c.Outline().Reaches(r.Filters.Since.Time)
+func (d *decision) firstUnknown() *diagnosis.Diagnosis {
+	unknown := slices.DeleteFunc(finding.OfKind(d.linked.All, finding.Unknown), func(c *finding.Linked) bool {
+		return !c.Outline().Reaches(d.result.Filters.Since.Time)
 	})
 	if len(unknown) == 0 {
 		return nil
 	}
 	c := slices.MaxFunc(unknown, func(a, b *finding.Linked) int { return a.Severity.Rank() - b.Severity.Rank() })
-	if !in.Selected(c.Outline()) {
+	if !d.Selected(c.Outline()) {
 		return nil
 	}
-	d := planner.Alone(describe.One(c, r.Nodes))
-	d.Role = diagnosis.RootCause
-	return &d
+	described := d.planner.Alone(describe.One(c, d.result.Nodes))
+	described.Role = diagnosis.RootCause
+	return &described
 }
 
 // maxUndecidedReasons limits the reasons that are listed when a rule could not be assessed in several clusters.

@@ -15,19 +15,26 @@ import (
 
 // linkBySubject links the judged candidates of each cluster, and the checks. If that shows that an incident has several
 // independent subjects, it judges those apart and links again, unless they turn out to have the same fault.
-func linkBySubject(clusters []*finding.Scope, judged [][]*finding.Judged, checks []*finding.Judged) link.Result {
-	linked := link.Run(append(slices.Concat(judged...), checks...))
-	judged = slices.Clone(judged)
-	changed := false
-	for i, s := range clusters {
-		if apart := judgeApart(s, divide.Subjects(s, linked.Found)); apart != nil {
-			judged[i], changed = apart, true
-		}
+func linkBySubject(clusters []*cluster, checks []*finding.Judged) link.Result {
+	var whole []*finding.Judged
+	for _, c := range clusters {
+		whole = append(whole, c.judged...)
 	}
-	if !changed {
+	linked := link.Run(append(whole, checks...))
+
+	var bySubject []*finding.Judged
+	isDivided := false
+	for _, c := range clusters {
+		judged := c.judged
+		if apart := judgeApart(c.scope, divide.Subjects(c.scope, linked.Found)); apart != nil {
+			judged, isDivided = apart, true
+		}
+		bySubject = append(bySubject, judged...)
+	}
+	if !isDivided {
 		return linked
 	}
-	if apart := link.Run(append(slices.Concat(judged...), checks...)); !divide.RepeatsFault(apart.Found) {
+	if apart := link.Run(append(bySubject, checks...)); !divide.RepeatsFault(apart.Found) {
 		return apart
 	}
 	return linked

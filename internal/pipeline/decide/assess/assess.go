@@ -41,7 +41,7 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 		own := restrict(r, c.Scope)
 		addOpenQuestions(own, []Open{c})
 		addFinalState(own, []Open{c})
-		reason := Reason(own)
+		reason := verdictReason(own)
 		if reason.Verdict() == diagnosis.NotAssessable {
 			weakest = cmp.Or(weakest, reason)
 		}
@@ -52,7 +52,7 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 	addOpenQuestions(r, clusters)
 	addShortOutages(r, clusters)
 	addFinalState(r, clusters)
-	r.Reason = Reason(r)
+	r.Reason = verdictReason(r)
 	if r.Reason == diagnosis.NothingFound {
 		r.Reason = cmp.Or(weakest, r.Reason)
 	}
@@ -66,8 +66,8 @@ func Run(r *diagnosis.Result, clusters []Open, unknown *diagnosis.Diagnosis) {
 	}
 }
 
-// Reason returns why the verdict of r is what it is. Input that was not read or not understood is never healthy.
-func Reason(r *diagnosis.Result) diagnosis.Reason {
+// verdictReason returns the reason for the verdict of r. Input that was not read or not understood is never healthy.
+func verdictReason(r *diagnosis.Result) diagnosis.Reason {
 	if reason := inputReason(r); reason != "" {
 		return reason
 	}
@@ -108,8 +108,10 @@ func settleUnknown(r *diagnosis.Result) {
 		u := &r.Unrecognized[i]
 		isCurrent := end.Sub(u.Last.Time) < event.Settled
 		keepsComing := u.Count >= minRepeats && isCurrent && u.Last.Sub(u.First.Time) >= event.MinRunLength
+		isKnownAndOver := u.Because != "" && !isCurrent
+		isOpenError := u.Level != "warning" && !isKnownAndOver
 		u.Disposition = diagnosis.Isolated
-		if u.Level != "warning" && (u.Because == "" || isCurrent) || keepsComing {
+		if isOpenError || keepsComing {
 			u.Disposition = diagnosis.Unexplained
 		}
 	}

@@ -21,7 +21,7 @@ const minAttempts = 3
 // addFinalState adds to a result that would be healthy what still fails at the end of its logs.
 // If all incidents are over, it adds only the services that still fail.
 func addFinalState(r *diagnosis.Result, clusters []Open) {
-	reason := Reason(r)
+	reason := verdictReason(r)
 	foundNothing := reason == diagnosis.NothingFound || reason == diagnosis.FilesSkipped
 	current, earlier := r.Incidents()
 	isAllOver := len(current) == 0 && len(earlier) > 0

@@ -15,7 +15,7 @@ import (
 // addShortOutages adds the short outages to a result that is healthy or has problems.
 func addShortOutages(r *diagnosis.Result, clusters []Open) {
 	assessable := []diagnosis.Reason{diagnosis.NothingFound, diagnosis.FilesSkipped, diagnosis.ProblemFound}
-	if !slices.Contains(assessable, Reason(r)) {
+	if !slices.Contains(assessable, verdictReason(r)) {
 		return
 	}
 	current, earlier := r.Incidents()
