@@ -21,9 +21,11 @@
 //   - Reading and emitting: line_reader.go, read_ahead.go, buffer_pool.go, event_queue.go.
 //   - Removing wrappers: unwrap.go, layers.go, journal.go, syslog.go, docker.go, container_*.go, shipper_output.go,
 //     envelope.go, properties.go, prefix.go, fragments.go.
-//   - Telling the writers of one source apart: stream.go, stream_cache.go, pieces.go, processes.go, program.go.
+//   - Telling the writers of one source apart: stream.go, stream_cache.go, pieces.go, processes.go, pods.go,
+//     program.go.
 //   - Ignoring other programs' lines: owners.go, writers.go, writer_signs.go.
-//   - Turning lines into records, with package format: assembler.go, classify*.go, unstructured.go, session.go.
+//   - Turning lines into records, with package format: assembler.go, classify*.go, unstructured.go, ascii.go.
+//   - Terminal sessions: session.go, command_line.go.
 //   - JSON records: json_record.go, json_event.go, json_scanner.go, json_fields.go, json_values.go, unescape.go.
 //   - Crashes and stacks: dump.go, split_dump.go, prefixed_crash.go, goroutines.go, stack_sample.go, last_words.go.
 //   - Time: timestamp.go, clock.go, dates.go, calendar.go, uptime.go, time_range.go.

@@ -15,7 +15,8 @@ type Format struct {
 	FirstBytes string // the bytes that a line can start with
 
 	// CutHeader parses the header of line and reports whether line is in this format. It is called for every candidate
-	// line, so it must be cheap.
+	// line, so it must be cheap. The parser drops the header if it cannot read its Time, so a new layout of times also
+	// needs a case in parseTextTime.
 	CutHeader func(line string) (Header, bool)
 
 	// ParseLine fills in ev from a line that CutHeader accepted. more holds the record's continuation lines. It returns
@@ -23,7 +24,8 @@ type Format struct {
 	ParseLine func(ev *event.Event, line, more string) string
 
 	// WarningMarkers are strings of which one appears in every line of level warning or higher, and in few other lines.
-	// A marker that is a whole level name has a leading space and no trailing space.
+	// A marker that is a whole level name has a leading space and no trailing space. A marker of fewer than six bytes
+	// is found only in the shape of logcat's: a space and a letter, after a digit or "]" near the start of the line.
 	WarningMarkers []string
 
 	Ambiguous     bool                   // a line without a level may be arbitrary text after a timestamp

@@ -13,8 +13,9 @@
 //   - The Set and the kinds of file: evidence.go, kinds.go.
 //   - Recognizing and dividing a file: detect.go, detect_json.go, normalize.go, split.go, manifest.go.
 //   - Archives: collection.go, layout.go.
-//   - Controllers and routers: config.go, certificate.go, members.go, member_table.go.
-//   - The output of the ziti CLI: session.go, command.go, table.go, listing.go, lists.go, advice.go, service_config.go.
+//   - Controllers and routers: config.go, certificate.go, expiry.go, members.go, member_table.go.
+//   - The output of the ziti CLI: session.go, command.go, table.go, listing.go, lists.go, advice.go, service_config.go,
+//     validation.go, outdated.go.
 //   - Clients: client_state.go, identity_dump.go, routes.go, devices.go.
 //   - Relating files to each other and to nodes: link.go, index.go, copies.go.
 //   - Checks: check.go, check_*.go, join.go, recheck.go, skipped.go.

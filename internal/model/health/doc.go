@@ -9,7 +9,8 @@
 //     The type Outage holds any period of failures, whether or not it has been judged.
 //   - A burst is at most two minutes of failures near an outage. The table bursts decides whether it counts.
 //     One that does not is isolated. A few failed requests with no outage near them are stray.
-//   - An incident is the outages, on any nodes, that have one cause. The table endings decides whether it is over.
+//   - An incident is the outages, on any nodes, that have one cause. The table endings decides whether it is over,
+//     for a diagnosis and for a comparison with a saved report alike.
 //
 // Four more terms name the forms that its input and output take:
 //
