@@ -128,14 +128,24 @@ func (ws *writerSet) ofBare(p []byte, s *lineShape, line int) *writer {
 	if s.kind != kindUnknown || len(p) == 0 {
 		return ws.file
 	}
-	follows := ws.last != nil && ws.lastLine == line-1
 	if unit := unitOfHeading(p); unit != nil {
 		ws.last, ws.lastIdent = ws.open(writerKey{kind: unitWriter, name: string(unit)}, ""), nil
-	} else if !follows || p[0] != ' ' && (ws.last.kind != unitWriter || !unitField().Match(p)) {
+	} else if !ws.continuesLast(p, line) {
 		return ws.file
 	}
 	ws.lastLine = line
 	return ws.last
+}
+
+// continuesLast reports whether p, the nonempty line with the given number, belongs to the writer of the line before.
+func (ws *writerSet) continuesLast(p []byte, line int) bool {
+	if ws.last == nil || ws.lastLine != line-1 {
+		return false
+	}
+	if p[0] == ' ' {
+		return true
+	}
+	return ws.last.kind == unitWriter && unitField().Match(p) // a field of systemctl status need not be indented
 }
 
 // isProvenBy reports whether a line shows that w is, wraps or embeds an OpenZiti program.

@@ -79,9 +79,24 @@ func ParseFailure(e *event.Event) Failure {
 func HasErrorPrefix(text string) bool {
 	const maxPrefix = 100
 	head := text[:min(len(text), maxPrefix)]
-	// Most lines are JSON, or begin with a process ID or a time, and need no regular expression.
-	isRecord := len(head) > 1 && (head[0] == '{' || head[0] == '(' || head[0] == '[' && head[1] < 'A')
-	return !isRecord && strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
+	if startsLikeRecord(head) {
+		return false // most lines do, and need no regular expression
+	}
+	return strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
+}
+
+// startsLikeRecord reports whether text is JSON, or begins with a process ID or a time.
+func startsLikeRecord(text string) bool {
+	if len(text) < 2 {
+		return false
+	}
+	switch text[0] {
+	case '{', '(':
+		return true
+	case '[':
+		return text[1] < 'A' // "[   0.012]", but not "[ERROR]"
+	}
+	return false
 }
 
 // exceptionClass matches a class such as java.io.IOException.

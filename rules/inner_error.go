@@ -36,7 +36,8 @@ func (l *LineContext) judgeInnerError(sig *Signature, r *Reason) innerError {
 		return foreseen
 	}
 	if r != nil {
-		isSpecific := r.Class != "" || r.Passing && r.Owner != "self" && l.set.hasSpecificError(l.Error)
+		isPassingElsewhere := r.Passing && r.Owner != "self"
+		isSpecific := r.Class != "" || (isPassingElsewhere && l.set.hasSpecificError(l.Error))
 		isAboutIt := l.set.wrapperIs("connection", wrapper+"\n"+sig.Title) || sig.mentions(r.Summary)
 		if isSpecific && !isAboutIt {
 			return knownCause
@@ -74,8 +75,7 @@ func (s *Set) decidingReason(sig *Signature, line string) *Reason {
 	return r
 }
 
-// ReasonOfPanic returns the known error that is the value of a Go panic, or nil. A passing state of the process itself,
-// such as a canceled context, is no reason: to panic on that is a bug.
+// ReasonOfPanic returns the known error that is the value of a Go panic, or nil.
 //
 //	panic: mkdir /srv/app/.zrok: permission denied
 func (s *Set) ReasonOfPanic(record string) *Reason {
@@ -84,7 +84,11 @@ func (s *Set) ReasonOfPanic(record string) *Reason {
 		return nil
 	}
 	found, _, _ := s.findReasonText(strings.ToLower(headLine(value)))
-	if found == nil || found.text.Generic || found.Passing && found.Owner == "self" {
+	if found == nil || found.text.Generic {
+		return nil
+	}
+	// A passing state of the process itself, such as a canceled context, is no reason: to panic on that is a bug.
+	if found.Passing && found.Owner == "self" {
 		return nil
 	}
 	return found.Reason

@@ -104,7 +104,7 @@ func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
 	if r := s.decidingReason(sig, line); r != nil {
 		return r
 	}
-	if sig.Operation == "" && (sig.Bug != nil || sig.Severity == diagnosis.Info || sig.Wrapper(line) == "") {
+	if !sig.reportsFailedOperation(line) {
 		return nil
 	}
 	r, _, _ := s.findReason(strings.ToLower(failure))
@@ -127,6 +127,18 @@ func (s *Set) ReasonFor(sig *Signature, line, failure string) *Reason {
 		}
 	}
 	return r
+}
+
+// reportsFailedOperation reports whether a line that matches sig is about a failed operation: sig names one, or the
+// line wraps the error of one.
+func (sig *Signature) reportsFailedOperation(line string) bool {
+	if sig.Operation != "" {
+		return true
+	}
+	if sig.Bug != nil || sig.Severity == diagnosis.Info {
+		return false
+	}
+	return sig.Wrapper(line) != ""
 }
 
 // Describe combines a signature and a reason, either of which may be nil. Only one of them supplies the steps; see

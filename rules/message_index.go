@@ -317,7 +317,7 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		return 0
 	}
 	placed := p.file != "" && strings.HasSuffix(stripLineNumber(e.File), p.file)
-	if p.short && p.file != "" && !placed && (e.File != "" || isOutsidePackage(e.Func, p.file)) {
+	if p.short && !placed && p.isLoggedElsewhere(e) {
 		return 0
 	}
 	if p.generic {
@@ -331,6 +331,14 @@ func (p *messagePattern) fitScore(set *Set, e *event.Event) int {
 		score += 2
 	}
 	return score
+}
+
+// isLoggedElsewhere reports whether e, which does not name the source file of p, names another file or package.
+func (p *messagePattern) isLoggedElsewhere(e *event.Event) bool {
+	if p.file == "" {
+		return false
+	}
+	return e.File != "" || isOutsidePackage(e.Func, p.file)
 }
 
 // isOutsidePackage reports whether the name of a Go function, such as main.run, shows that it is not in a source file,

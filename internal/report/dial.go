@@ -196,7 +196,8 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	case d.Failed > 0, d.Dials > 0 && f == nil:
 		parts = append(parts, t.dialCounts(&d.DialSummary))
 	}
-	if summary.HasDate(d.LastAttempt) && !d.Outdated && (f == nil || d.Client != "") {
+	hasCurrentDial := summary.HasDate(d.LastAttempt) && !d.Outdated
+	if hasCurrentDial && (f == nil || d.Client != "") {
 		parts = append(parts, "last dial "+t.dialTime(d.LastAttempt))
 	}
 	if f != nil {

@@ -33,10 +33,13 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, result *diagnosis.Result, o 
 			text += fmt.Sprintf(" (%s:%d)", strings.TrimPrefix(c.Source, sharedDir(r.Checks)), c.Line)
 		}
 		p.wrapped(marks[c.State], text, plain)
+		if problems > 0 && c.State != diagnosis.CheckProblem && !o.Verbose {
+			continue // the steps of other checks would bury the repairs
+		}
 		for _, step := range c.Steps {
 			repeated := slices.ContainsFunc(steps,
 				func(s diagnosis.Step) bool { return s.Instruction() == step.Instruction() })
-			if !repeated && (problems == 0 || o.Verbose || c.State == diagnosis.CheckProblem) {
+			if !repeated {
 				steps = append(steps, step)
 			}
 		}

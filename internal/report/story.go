@@ -102,9 +102,11 @@ func (s *story) addEvents(r *diagnosis.Result, cite *summary.Citer, phase string
 			events = append(events, m)
 		}
 	}
-	isChange := func(m diagnosis.Moment) bool { // many logs begin with a start, which is no change
-		return phase == phaseBefore && (m.Kind == diagnosis.ProcessStarted || m.Kind == diagnosis.ProcessExited) &&
-			m.Time.Sub(r.Timeline.From.Time) > time.Second
+	isChange := func(m diagnosis.Moment) bool {
+		isStartOrExit := m.Kind == diagnosis.ProcessStarted || m.Kind == diagnosis.ProcessExited
+		// Many logs begin with a start, which is no change.
+		beginsLogs := m.Time.Sub(r.Timeline.From.Time) <= time.Second
+		return phase == phaseBefore && isStartOrExit && !beginsLogs
 	}
 	s.changed = s.changed || slices.ContainsFunc(events, isChange)
 	rank := func(m diagnosis.Moment) time.Duration {

@@ -23,11 +23,12 @@ type TextOptions struct {
 func Text(w io.Writer, r *diagnosis.Result, o TextOptions) error {
 	t := newTextReport(r, o)
 	a := summary.ForResult(r)
+	hasIncident := a.Status == summary.StatusProblem || a.Status == summary.StatusResolved
 	switch {
 	case o.Quiet:
 		t.proseWidth = t.width
 		t.headlineOnly(a)
-	case o.Verbose && !o.Complete && (a.Status == summary.StatusProblem || a.Status == summary.StatusResolved):
+	case o.Verbose && !o.Complete && hasIncident:
 		t.writeLeadingIncident(a)
 	case o.Verbose: // without an incident, the lists of messages are the answer
 		t.writeEverything(a)

@@ -71,13 +71,16 @@ func splitClauses(words []string) (clauses [][]string) {
 	start := 0
 	for i := 1; i < len(words)-1; i++ {
 		w, before := bareWord(words[i]), words[i-1]
-		joinsNouns := (w == "and" || w == "or") && !strings.HasSuffix(before, ", ") &&
-			!strings.HasSuffix(bareWord(words[i+1]), "s")
-		if slices.Contains(conjunctions, w) && !joinsNouns || strings.HasSuffix(before, "; ") {
+		followsComma := strings.HasSuffix(before, ", ")
+		canJoinNouns := (w == "and" || w == "or") && !followsComma
+		joinsNouns := canJoinNouns && !strings.HasSuffix(bareWord(words[i+1]), "s")
+		joinsClauses := slices.Contains(conjunctions, w) && !joinsNouns
+		if joinsClauses || strings.HasSuffix(before, "; ") {
 			clauses, start = append(clauses, words[start:i]), i
 		}
 		// An error or a comparison with the general case keeps its tense, so it counts as one word.
-		if strings.HasSuffix(before, ": ") || w == "as" && strings.HasSuffix(before, ", ") {
+		opensComparison := w == "as" && followsComma
+		if strings.HasSuffix(before, ": ") || opensComparison {
 			return append(clauses, slices.Concat(words[start:i], []string{strings.Join(words[i:], "")}))
 		}
 	}

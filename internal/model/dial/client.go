@@ -87,12 +87,11 @@ func (n *Network) blameAccess(d *Dial) bool {
 		sees, known := l.hasAccess[d.Service]
 		neverOffered := l.hasStartup && !known
 		withdrawn := known && !sees
-		if !l.intercepts || !neverOffered && !withdrawn {
+		lacksAccess := neverOffered || withdrawn
+		if !l.intercepts || !lacksAccess {
 			continue
 		}
-		inQuestion := n.onlyClient != nil || len(d.successes) == 0 ||
-			l == n.soleClient() && slices.Contains(n.inaccessibleServices(l), d.Service)
-		if !inQuestion && !withdrawn {
+		if !n.isClientInQuestion(l, d) && !withdrawn {
 			continue
 		}
 		d.blame(l, "intercept", dialreason.NotOffered)
@@ -103,6 +102,14 @@ func (n *Network) blameAccess(d *Dial) bool {
 		return true
 	}
 	return false
+}
+
+// isClientInQuestion reports whether the answer about the service of d is about the client that wrote l.
+func (n *Network) isClientInQuestion(l *processLog, d *Dial) bool {
+	if n.onlyClient != nil || len(d.successes) == 0 {
+		return true // the user named the client, or the service works for no other
+	}
+	return l == n.soleClient() && slices.Contains(n.inaccessibleServices(l), d.Service)
 }
 
 // blame records that the dials of a client never reach the network.

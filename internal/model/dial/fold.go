@@ -53,7 +53,9 @@ func (f *folder) newObservation() *observation {
 
 // add adds the next observation of a log. It will be folded if o.canFold is set.
 func (f *folder) add(o *observation) {
-	if o.loggedBy == "host" && !o.ok && (o.socket != 0 || o.client != "") {
+	failedOnHost := o.loggedBy == "host" && !o.ok
+	namesClient := o.socket != 0 || o.client != "" // otherwise a retry looks like another client's dial
+	if failedOnHost && namesClient {
 		f.discountRetry(o)
 	}
 	f.pending = append(f.pending, o)

@@ -124,10 +124,14 @@ func supersedeUnanswered(observations []*observation) {
 		isNamed := f.loggedBy == "client" && clients[f.clientKey] // a router knows only the client's hostname
 		for i := end - 1; i >= max(0, end-maxConcurrent) && attempts > 0; i-- {
 			a, c := arrivals[i], claim{i, f.vantagePoint(), f.isFinal()}
-			if f.at.Sub(a.at) <= routerWait && !claimed[c] && (!isNamed || a.clientKey == f.clientKey) {
-				claimed[c], unanswered[a.observation] = true, append(unanswered[a.observation], a.at)
-				attempts--
+			isTooOld := f.at.Sub(a.at) > routerWait
+			isOtherClient := isNamed && a.clientKey != f.clientKey
+			if isTooOld || isOtherClient || claimed[c] {
+				continue
 			}
+			claimed[c] = true
+			unanswered[a.observation] = append(unanswered[a.observation], a.at)
+			attempts--
 		}
 	}
 	for o, times := range unanswered {

@@ -10,6 +10,7 @@ import (
 	"zlog/internal/data/event"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
 )
 
 const (
@@ -54,7 +55,11 @@ func (s *span) isSignificant() bool {
 // isFaultOfItsOwn reports whether s is more than a side effect of a different error before or after it. A restart makes
 // dials fail on their way for a while, but not at the backend server.
 func (s *span) isFaultOfItsOwn() bool {
-	return s.isSignificant() || s.isAtBackend() && s.failed >= minPhaseDials && s.last.Sub(s.from) >= event.Nearby
+	if s.isSignificant() {
+		return true
+	}
+	persists := s.failed >= minPhaseDials && s.last.Sub(s.from) >= event.Nearby
+	return s.isAtBackend() && persists
 }
 
 // spansOf divides the failures of a service at each proven recovery, where they move to or from the backend server or
@@ -80,7 +85,9 @@ func (n *Network) spansOf(service string) []*span {
 		}
 		next := &span{Error: p.Error, from: p.From, last: p.Failures.Last.Time, failed: p.Failures.Failed}
 		next.succeeded = p.Dials - next.failed
-		next.endsLogs = endsFailing && (i == len(periods)-1 || worked != nil && i > lastWorked)
+		isLast := i == len(periods)-1
+		followsLastSuccess := worked != nil && i > lastWorked
+		next.endsLogs = endsFailing && (isLast || followsLastSuccess)
 		if next.Step == "" && coverTime(hosts, next.from) {
 			next.Step = beforeBackend
 		}
@@ -120,14 +127,14 @@ func coverTime(hosts []*processLog, at time.Time) bool {
 // in both. worked is the period between them, or nil.
 func (s *span) absorb(next *span, worked *Period) bool {
 	pause := next.from.Sub(s.last)
-	changed := s.Step != "" && next.Step != "" && (s.isAtBackend() || next.isAtBackend()) &&
-		(s.Step != next.Step || s.Why != next.Why)
-	isNewFault := changed && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
+	isNewFault := s.differsAtBackend(next) && s.isFaultOfItsOwn() && next.isFaultOfItsOwn()
 	// If a fault spares some clients, their dials succeed whenever the others make none.
 	sparesSome := s.Error == next.Error && 2*s.succeeded > s.failed
-	switch isPhase := s.isSignificant() && next.isSignificant(); {
+	recovered := worked != nil && pause >= MinRecovery && !sparesSome
+	bothArePhases := s.isSignificant() && (next.isSignificant() || next.endsLogs)
+	switch {
 	case pause > maxOutagePause:
-	case (isPhase || s.isSignificant() && next.endsLogs) && worked != nil && pause >= MinRecovery && !sparesSome:
+	case recovered && bothArePhases:
 		next.opens = worked.From.Add(worked.Last.Sub(worked.From) / 2)
 		s.ended = s.last
 		if worked.From.Sub(s.last) <= MinRecovery { // a later success does not date the recovery
@@ -146,6 +153,18 @@ func (s *span) absorb(next *span, worked *Period) bool {
 		return true
 	}
 	return false
+}
+
+// differsAtBackend reports whether, from s to next, the failures move to or from the backend server or get another
+// error there.
+func (s *span) differsAtBackend(next *span) bool {
+	if s.Step == "" || next.Step == "" {
+		return false // an unknown step may be the same one
+	}
+	if !s.isAtBackend() && !next.isAtBackend() {
+		return false
+	}
+	return s.Step != next.Step || s.Why != next.Why
 }
 
 // outlastsPause extends s by the next span if a node was away during both, as in a crash loop between whose crashes
@@ -172,7 +191,11 @@ func (n *Network) cutAtReturn(service string, s *span, absences []absence) *span
 		a := &absences[i]
 		begins := a.from.Sub(s.from) <= minPhase && s.from.Sub(a.from) <= event.Related && a.from.After(s.opens)
 		lasts := a.until.IsZero() || a.until.Sub(s.from) >= minPhase
-		if begins && lasts && (s.away == nil || a.isOwn && !s.away.isOwn) {
+		if !begins || !lasts {
+			continue
+		}
+		// A process that was down explains more than a lost control channel does.
+		if s.away == nil || (a.isOwn && !s.away.isOwn) {
 			s.away = a
 		}
 	}
@@ -220,11 +243,10 @@ func (n *Network) providers(service string) []*nodes.Node {
 // absencesOf returns the times in which a node was down, in a crash loop, silent or without a control channel.
 func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 	for _, p := range node.Periods {
-		loop := p.Loop()
-		isLooping := loop != nil && !p.From.Before(loop.From) && (loop.Until.IsZero() || p.From.Before(loop.Until))
 		isOpen := len(all) > 0 && all[len(all)-1].until.IsZero()
 		endsWithLogs := p.State == diagnosis.MemberRunning && n.lastLine.Sub(p.From) < minPhase
-		switch isAway := !p.IsProven() && !endsWithLogs || isLooping; {
+		isUp := p.IsProven() || endsWithLogs
+		switch isAway := !isUp || beginsInCrashLoop(p); {
 		case isAway && !isOpen:
 			all = append(all, absence{node: node.Name, from: p.From, isOwn: true})
 		case !isAway && isOpen:
@@ -239,12 +261,26 @@ func (n *Network) absencesOf(node *nodes.Node) (all []absence) {
 	return all
 }
 
+// beginsInCrashLoop reports whether the node was in a crash loop at the start of p.
+func beginsInCrashLoop(p process.Period) bool {
+	loop := p.Loop()
+	if loop == nil || p.From.Before(loop.From) {
+		return false
+	}
+	return loop.Until.IsZero() || p.From.Before(loop.Until)
+}
+
 // HasBoundary reports whether, within a period, the failures of one of some services follow those of another phase or
 // begin with the loss of a node.
 func (n *Network) HasBoundary(services []string, from, to time.Time) bool {
 	return slices.ContainsFunc(services, func(service string) bool {
 		return slices.ContainsFunc(n.spansOf(service), func(s *span) bool {
-			return !s.last.Before(from) && !s.from.After(to) && (!s.opens.IsZero() || s.away != nil && s.away.isOwn)
+			if s.last.Before(from) || s.from.After(to) {
+				return false
+			}
+			followsPhase := !s.opens.IsZero()
+			beginsWithLoss := s.away != nil && s.away.isOwn
+			return followsPhase || beginsWithLoss
 		})
 	})
 }

@@ -21,11 +21,15 @@ func (n *Network) isLoggedOut(d *Dial, l *processLog) bool {
 	}
 	first, last := n.timeOf(l.authFailure), n.timeOf(l.authRetry)
 	lasted := l.logsRecoveries || last.Sub(first) > maxBurst
-	if len(d.failing) == 0 {
-		return l.logsRecoveries || n.lastLine.Sub(last) <= event.Settled && (lasted || len(d.successes) == 0)
+	if len(d.failing) > 0 {
+		beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
+		return (lasted || beganTogether) && n.stillApplies(d, l.authFailure)
 	}
-	beganTogether := first.Sub(d.Since()) <= routerWait && d.Since().Sub(last) <= minIncidentDuration
-	return (lasted || beganTogether) && n.stillApplies(d, l.authFailure)
+	if l.logsRecoveries {
+		return true // the log would show a later authentication
+	}
+	isRecent := n.lastLine.Sub(last) <= event.Settled
+	return isRecent && (lasted || len(d.successes) == 0)
 }
 
 // stillApplies reports whether the state that the line m reports, and that no logged recovery ended, can explain the

@@ -123,8 +123,9 @@ func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis
 	if !namesService {
 		s.Incident = n.threatTo(d, current)
 	}
+	wouldFail := d.isBlocked() && d.Why != dialreason.NotCaught
 	switch {
-	case d.Dials == 0 && (namesService || d.isBlocked() && d.Why != dialreason.NotCaught):
+	case d.Dials == 0 && (namesService || wouldFail):
 		s.Status = diagnosis.DialsFail
 	case s.Incident != nil && d.Why == dialreason.NotOffered:
 		s.Status = diagnosis.DialsFail

@@ -54,7 +54,7 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 			if router := o.capture(capture.To); router != "" && o.service == "" {
 				byRouter[router] = append(byRouter[router], o)
 			}
-			if o.reason == dialreason.NoRouter || o.reason == dialreason.Unanswered && (o.service == "" || o.isAbort) {
+			if o.isStranded() {
 				stranded = append(stranded, o)
 			}
 		}
@@ -66,6 +66,18 @@ func (n *Network) subjectPools() (pools []health.Pool) {
 		add(byRouter[router], nil)
 	}
 	return pools
+}
+
+// isStranded reports whether the failed dial o counts against its client's access to the network: it found no edge
+// router, or it got no answer and either names no service or was aborted.
+func (o *observation) isStranded() bool {
+	switch o.reason {
+	case dialreason.NoRouter:
+		return true
+	case dialreason.Unanswered:
+		return o.service == "" || o.isAbort
+	}
+	return false
 }
 
 // networkPool returns one pool of all dials that finally failed. No single service may have enough failed dials, and

@@ -166,6 +166,9 @@ func (r *Retries) isStray(e *Outage) bool { return r.Stray().Contain(e.From, e.L
 
 // isConfirmed reports whether e is an outage however the log continues.
 func (r *Retries) isConfirmed(e Outage) bool {
-	proven := r.Noise == nil || slices.ContainsFunc(e.Lines, func(m *event.Match) bool { return r.proven[m] })
-	return proven && (r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e) || r.spansHostedOutage(&e))
+	isProven := func(m *event.Match) bool { return r.proven[m] }
+	if r.Noise != nil && !slices.ContainsFunc(e.Lines, isProven) {
+		return false // it may still turn out to be noise
+	}
+	return r.exceedsRate(&e) || r.exceedsLimit(&e) || r.isPartOfSustained(&e) || r.spansHostedOutage(&e)
 }

@@ -51,7 +51,8 @@ var bursts = table.New([]table.Row[burst, bool]{
 	{Name: "burst-after-pause", Says: "The outage's error returned, and users may only have stopped trying.",
 		Try: func(b burst) (bool, bool) {
 			recurs := len(b.alike) > 0 && b.alike[0].From.After(b.outage.From) == b.follows
-			return true, b.follows && b.awaited || recurs || b.series.OneUser
+			awaitsRecovery := b.follows && b.awaited
+			return true, awaitsRecovery || recurs || b.series.OneUser
 		}},
 })
 

@@ -114,8 +114,11 @@ func (s *Series) isolatedAmong(runs []*run) (found Periods) {
 		}
 		near := slices.Concat(neighbors(runs, i, -1), neighbors(runs, i, 1))
 		for _, r := range near {
-			soFar, seen := isolated[r]
-			isolated[r] = (soFar || !seen) && r.span <= RetryGap && !s.belongs(r, outage, near)
+			if isIsolated, seen := isolated[r]; seen && !isIsolated {
+				continue // belonging to one outage is enough
+			}
+			isBurst := r.span <= RetryGap
+			isolated[r] = isBurst && !s.belongs(r, outage, near)
 		}
 	}
 	for _, r := range runs {

@@ -45,9 +45,13 @@ func (r *run) service() string {
 	return ""
 }
 
+// continues reports whether r follows previous after no more than a lull. If either is a burst, they must be alike too.
 func (r *run) continues(previous *run) bool {
+	if r.distance(previous) > MaxLull {
+		return false
+	}
 	bothLast := min(r.span, previous.span) > RetryGap
-	return r.distance(previous) <= MaxLull && (bothLast || r.resembles(previous) || previous.resembles(r))
+	return bothLast || r.resembles(previous) || previous.resembles(r)
 }
 
 func (r *run) distance(other *run) time.Duration {
@@ -62,7 +66,8 @@ func (r *run) resembles(other *run) bool {
 	}
 	delete(services, "")
 	shared := slices.ContainsFunc(r.sample(), func(f Failure) bool { return services[f.Service] })
-	return (shared || len(services) == 0 || r.service() == "") && r.hasErrorsOf(other)
+	isAboutOthers := !shared && len(services) > 0 && r.service() != ""
+	return !isAboutOthers && r.hasErrorsOf(other)
 }
 
 // hasErrorsOf reports whether most failures of r have a usual error of another run.

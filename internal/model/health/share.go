@@ -22,12 +22,10 @@ type Share struct {
 func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
 	out := Course{Status: reported.Status, From: reported.From, Until: reported.Until, Pattern: c.Pattern}
 	for _, s := range led {
-		last := s.Own[len(s.Own)-1]
-		sameTimes := s.Incident.From.Equal(s.Own[0].From.Time) && s.Incident.Until.Equal(last.Until.Time)
-		if s.Incident.Status == last.Status && (s.Conclusive || sameTimes && len(s.Own) == 1) {
+		if s.keepsOwnOccurrences() {
 			out.Occurrences = append(out.Occurrences, s.Own...)
 		} else {
-			s.Incident.Nodes = last.Nodes
+			s.Incident.Nodes = s.Own[len(s.Own)-1].Nodes
 			out.Occurrences = append(out.Occurrences, s.Incident)
 		}
 	}
@@ -37,6 +35,19 @@ func (c Course) Leading(led []Share, reported Outcome, since time.Time) Course {
 	}
 	out.Stale = (c.Stale || reported.Stale) && out.Status == diagnosis.UnknownStatus
 	return out
+}
+
+// keepsOwnOccurrences reports whether the finding's own occurrences can stand for the incident. They must end with its
+// status, and either be conclusive or have exactly its times.
+func (s Share) keepsOwnOccurrences() bool {
+	last := s.Own[len(s.Own)-1]
+	if s.Incident.Status != last.Status {
+		return false
+	}
+	if s.Conclusive {
+		return true
+	}
+	return len(s.Own) == 1 && s.Incident.From.Equal(last.From.Time) && s.Incident.Until.Equal(last.Until.Time)
 }
 
 // Following returns the course of a finding that is only a consequence in some incidents, and is reported with one of

@@ -55,9 +55,13 @@ func (c Connection) seenBy(hist *history.History, name, peer string, since time.
 		return State{}
 	}
 	for _, span := range slices.Backward(node.Connections) {
+		if span.Kind != c.Kind {
+			continue
+		}
 		// A client has one API session for all controllers, and a router with one controller does not name it.
-		hasOnePeer := c.Kind == diagnosis.Authentication || c.Kind == diagnosis.ControlChannel && span.Peer == ""
-		if span.Kind == c.Kind && (hasOnePeer && name == c.From || isSameNode(hist.Inventory, span.Peer, peer)) {
+		hasOnePeer := c.Kind == diagnosis.Authentication || (c.Kind == diagnosis.ControlChannel && span.Peer == "")
+		isPeerImplied := hasOnePeer && name == c.From
+		if isPeerImplied || isSameNode(hist.Inventory, span.Peer, peer) {
 			return stateOfSpan(hist, name, span, since)
 		}
 	}

@@ -45,16 +45,21 @@ func (sess *Session) detectExcerpt(sources []diagnosis.Source, writers []*nodes.
 			x.To = s.Last
 		}
 	}
-	onlyWarnings := records > 0 && warnings >= records
-	x.Filtered = onlyWarnings && !sess.unfiltered && !sessions
-	// A search for "error" also finds a few lines of lower levels.
-	mostlyWarnings := warnings*10 >= records*8
-	short := records <= maxExcerptRecords || !x.From.IsZero() && span < minLogSpan
-	isSearchResult := x.Filtered || mostlyWarnings && span < event.Related && !slices.ContainsFunc(writers, logsStartup)
-	if x.Lines == 0 || !short && !isSearchResult {
+	if x.Lines == 0 {
 		return nil
 	}
-	return x
+	onlyWarnings := records > 0 && warnings >= records
+	x.Filtered = onlyWarnings && !sess.unfiltered && !sessions
+	isBrief := !x.From.IsZero() && span < minLogSpan
+	if x.Filtered || isBrief || records <= maxExcerptRecords {
+		return x
+	}
+	// A search for "error" also finds a few lines of lower levels.
+	mostlyWarnings := warnings*10 >= records*8
+	if mostlyWarnings && span < event.Related && !slices.ContainsFunc(writers, logsStartup) {
+		return x
+	}
+	return nil
 }
 
 // logsStartup reports whether the log of n has the routine line of a startup, which a search for errors would not find.

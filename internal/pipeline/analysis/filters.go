@@ -40,7 +40,11 @@ func (f *filter) selectClient(network *dial.Network) {
 // since.
 func (f *filter) concernsNode(d *diagnosis.Diagnosis) bool {
 	node := &diagnosis.Subject{Name: cmp.Or(f.inventory.NodeName(f.Node), f.Node)}
-	if d.Concerns(node) || f.client != nil && !f.client.Logged && slices.ContainsFunc(f.clientRuns, d.Covers) {
+	if d.Concerns(node) {
+		return true
+	}
+	isClientWithoutLog := f.client != nil && !f.client.Logged
+	if isClientWithoutLog && slices.ContainsFunc(f.clientRuns, d.Covers) {
 		return true
 	}
 	for service, worked := range f.lastSuccess {
@@ -108,7 +112,8 @@ func (f *filter) apply(r *diagnosis.Result) {
 	skipped := f.skippedIncidents(r.Diagnoses)
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
-		if !skipped[i] && f.selects(d) && (!f.Ongoing || !d.Past()) {
+		hiddenAsPast := f.Ongoing && d.Past()
+		if !skipped[i] && f.selects(d) && !hiddenAsPast {
 			kept = append(kept, *d)
 		} else if slices.Contains(incidents, d) {
 			q.LeftOutIncidents++

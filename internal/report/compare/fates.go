@@ -45,18 +45,27 @@ func (in *incident) nothingIsNewer() *fate {
 // such as one between two crashes. Only a few late failures that end in a proven recovery are overruled.
 func (in *incident) stillDiagnosed() *fate {
 	d := in.sequel(func(d *diagnosis.Diagnosis) bool {
-		isBrief := lastSeen(d).Sub(d.From.Time) <= health.LateFailure
-		isConcluded := in.rules.Diagnosis(d.ID) != nil || d.Severity == diagnosis.Critical
-		isFault := (isConcluded || d.ID == in.was.ID) && d.ProvisionalAt.IsZero()
-		hasLapsed := d.Members == nil && !in.isInLast(health.DefaultLimit, lastSeen(d))
-		isAftermath := isBrief && (!isFault || hasLapsed) && in.subjectsWork()
-		return d.Status == diagnosis.Ongoing && !isAftermath
+		return d.Status == diagnosis.Ongoing && !in.isAftermath(d)
 	})
 	if d == nil {
 		return nil
 	}
 	// The subjects may now fail for another cause, so the earlier headline may no longer be true.
 	return &fate{Status: diagnosis.StillPresent, Title: summary.Title(d), Line: in.lastFailure(d)}
+}
+
+// isAftermath reports whether the current finding d is only a few late failures, after which the subjects work.
+func (in *incident) isAftermath(d *diagnosis.Diagnosis) bool {
+	if lastSeen(d).Sub(d.From.Time) > health.LateFailure {
+		return false
+	}
+	isConcluded := in.rules.Diagnosis(d.ID) != nil || d.Severity == diagnosis.Critical
+	isFault := (isConcluded || d.ID == in.was.ID) && d.ProvisionalAt.IsZero()
+	hasLapsed := d.Members == nil && !in.isInLast(health.DefaultLimit, lastSeen(d))
+	if isFault && !hasLapsed {
+		return false
+	}
+	return in.subjectsWork()
 }
 
 // wasOver applies to an incident that had ended before the earlier report, and has not recurred.

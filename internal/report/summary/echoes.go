@@ -36,7 +36,8 @@ func (l EvidenceLine) isBarePanic(lines []EvidenceLine) bool {
 
 // echoes reports whether l has the same error as o, logged by another node, relayed or in other words.
 func (l EvidenceLine) echoes(o EvidenceLine) bool {
-	isProof := l.Symptom || l.Note != "" && l.Note != l.Names || strings.HasPrefix(l.Signature, "evidence:")
+	isAnnotated := l.Note != "" && l.Note != l.Names // with more than the names of its entities
+	isProof := l.Symptom || isAnnotated || strings.HasPrefix(l.Signature, "evidence:")
 	isAboutOthers := l.Names != "" && o.Names != "" && l.Names != o.Names
 	if isProof || isAboutOthers || l.Text == "" {
 		return false

@@ -41,7 +41,9 @@ func FoldRetries(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Eviden
 			}
 		}
 		i, seen := rowOf[k]
-		if !seen || isRoutine[e.Signature] || e.Time.IsZero() || e.Note != rows[i].Note && e.Note != "" {
+		isRetry := seen && !isRoutine[e.Signature] && !e.Time.IsZero()
+		addsNote := isRetry && e.Note != "" && e.Note != rows[i].Note
+		if !isRetry || addsNote {
 			rowOf[k] = len(rows)
 			rows = append(rows, e)
 			continue

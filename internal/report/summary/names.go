@@ -21,8 +21,9 @@ func fileNameNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
 	dir := CommonDir(r)
 	for i := range r.Nodes {
 		n := &r.Nodes[i]
-		if !slices.Contains(d.Nodes, n.Name) && !strings.Contains(Title(d), n.Name) ||
-			n.Name == diagnosis.ThisNode || len(n.Sources) == 0 || n.Sources[0] == "-" {
+		isMentioned := slices.Contains(d.Nodes, n.Name) || strings.Contains(Title(d), n.Name)
+		hasFile := len(n.Sources) > 0 && n.Sources[0] != "-"
+		if !isMentioned || !hasFile || n.Name == diagnosis.ThisNode {
 			continue
 		}
 		file := strings.TrimPrefix(n.Sources[0], dir)

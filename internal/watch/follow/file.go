@@ -120,8 +120,13 @@ func (f *Follower) isFollowedUnderOtherName(x *File) bool {
 	}
 	nameReused := slices.ContainsFunc(f.rotated, func(o rotatedFile) bool { return o.name == x.Name })
 	for _, o := range f.files {
-		if o.Name != x.Name &&
-			(os.SameFile(o.Info, x.Info) || !nameReused && len(o.Head) > 0 && sharePrefix(o.Head, head)) {
+		if o.Name == x.Name {
+			continue
+		}
+		if os.SameFile(o.Info, x.Info) { // renamed or linked
+			return true
+		}
+		if !nameReused && len(o.Head) > 0 && sharePrefix(o.Head, head) { // copied
 			return true
 		}
 	}

@@ -50,16 +50,21 @@ func resemblance(was, d *diagnosis.Diagnosis) int {
 // succeeds reports whether a finding of another rule can have taken the place of was: one of its services still
 // fails, or the finding began with or during it and has one of its subjects, consequences or lines.
 func succeeds(was, d *diagnosis.Diagnosis) bool {
-	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
-	related := was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed ||
-		shareLine(was, d)
-	beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
+	if !d.Alarming() {
+		return false
+	}
 	includesIt := d.From.Before(was.From.Time) && d.Last.After(was.From.Time) // it is a relapse
 	stillFails := was.Status == diagnosis.Ongoing && d.Status == diagnosis.Ongoing
 	if shareService(was, d) && (includesIt || stillFails) {
-		return d.Alarming()
+		return true
 	}
-	return related && d.Alarming() && (beganWithin || d.From.Sub(was.From.Time).Abs() <= event.Related)
+	beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
+	beganTogether := d.From.Sub(was.From.Time).Abs() <= event.Related
+	if !beganWithin && !beganTogether {
+		return false
+	}
+	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
+	return was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed || shareLine(was, d)
 }
 
 func shareLine(a, b *diagnosis.Diagnosis) bool {
@@ -157,7 +162,7 @@ func (l *Ledger) assign(ds []diagnosis.Diagnosis) assignment {
 	for _, p := range past { // an incident that was resolved under another rule is no news
 		lead := leadOf(p.finding, ds)
 		x := a.owner[lead]
-		if !p.incident.endedAfter(lead) || x != nil && (x.Open || x.endedAfter(lead)) {
+		if !p.incident.endedAfter(lead) || x.accountsFor(lead) {
 			continue
 		}
 		if x == nil {

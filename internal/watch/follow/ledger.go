@@ -107,10 +107,8 @@ func (l *Ledger) Observe(
 	for _, d := range due {
 		x, why := a.owner[d], resolution(d)
 		if x == nil || !x.Open {
-			lead := leadOf(d, ds) // its direct cause may still be provisional, and a symptom that is over is no news
-			isExplained := slices.Contains(due, causeOf(d, ds)) ||
-				lead != d && (why != "" || slices.Contains(due, lead))
-			if x = l.reopen(x, d, isExplained, why != ""); x != nil {
+			isOver := why != ""
+			if x = l.reopen(x, d, isMereSymptom(d, ds, due, isOver), isOver); x != nil {
 				events = append(events, x.event(Open, "", d))
 			}
 		} else if changes := x.describeChanges(d); x.isNews(changes, d) {
@@ -150,6 +148,20 @@ func (l *Ledger) Observe(
 		events = append(events, x.retract(ds))
 	}
 	return append(events, l.reminders(events)...), recheckAfter
+}
+
+// isMereSymptom reports whether another finding in ds explains d, so that d needs no incident of its own. due lists
+// the findings that are being reported.
+func isMereSymptom(d *diagnosis.Diagnosis, ds []diagnosis.Diagnosis, due []*diagnosis.Diagnosis, isOver bool) bool {
+	if slices.Contains(due, causeOf(d, ds)) {
+		return true
+	}
+	lead := leadOf(d, ds)
+	if lead == d {
+		return false
+	}
+	// Its direct cause may still be provisional, and a symptom that is over is no news.
+	return isOver || slices.Contains(due, lead)
 }
 
 // reopen opens an incident for d and returns it, or returns nil if d is no news. x is the closed incident that d
@@ -307,6 +319,11 @@ func recoveredAt(t diagnosis.Time) string { return "recovered at " + t.UTC().For
 func (inc *Incident) failsAgain(d *diagnosis.Diagnosis) bool {
 	resolvedAt := later(inc.Last.Last.Time, inc.Last.Until.Time)
 	return d.Status == diagnosis.Ongoing && d.Last.Sub(resolvedAt) > event.Simultaneous
+}
+
+// accountsFor reports whether inc, which may be nil, already stands for d: it is open, or was resolved after d ended.
+func (inc *Incident) accountsFor(d *diagnosis.Diagnosis) bool {
+	return inc != nil && (inc.Open || inc.endedAfter(d))
 }
 
 // endedAfter reports whether d is over and has no failure since inc was resolved. Its rule and the lines that it quotes

@@ -112,7 +112,10 @@ func (set *sourceSet) findRestored(src *source) int {
 	}
 	best := -1
 	for i, p := range set.restored {
-		if !p.Pipe && p.isFile(src.file) && (best < 0 || p.Path == absPath(src.name)) {
+		if p.Pipe || !p.isFile(src.file) {
+			continue
+		}
+		if best < 0 || p.Path == absPath(src.name) { // a file can have several names
 			best = i
 		}
 	}
@@ -127,8 +130,17 @@ func (set *sourceSet) findRestored(src *source) int {
 
 // findFinished returns the index of the position for f if an earlier run read f to its end after a rotation, or -1.
 func (set *sourceSet) findFinished(f *File) int {
+	if f.Pipe {
+		return -1
+	}
 	return slices.IndexFunc(set.finished, func(p *position) bool {
-		return p.isRestored && !p.Pipe && !f.Pipe && (p.isFile(f) || p.Path == absPath(f.Name) && p.matchesContent(f))
+		if !p.isRestored || p.Pipe {
+			return false
+		}
+		if p.isFile(f) {
+			return true
+		}
+		return p.Path == absPath(f.Name) && p.matchesContent(f) // a copy has taken its place
 	})
 }
 
@@ -168,8 +180,11 @@ func (set *sourceSet) drainUnfollowedFiles() {
 // isFile reports whether f is the file that p describes.
 func (p *position) isFile(f *File) bool {
 	device, inode := fileio.Inode(f.Info)
-	if inode != p.Inode || device != p.Device || inode == 0 && p.Path != absPath(f.Name) {
+	if inode != p.Inode || device != p.Device {
 		return false
+	}
+	if inode == 0 && p.Path != absPath(f.Name) {
+		return false // without inodes, only the path identifies a file
 	}
 	return p.matchesContent(f)
 }

@@ -25,7 +25,7 @@ func (l *Ledger) withholdProvisional(
 	waiting := map[string]silence{}
 	for i := range ds {
 		d := &ds[i]
-		if x := a.owner[d]; d.ProvisionalAt.IsZero() || x != nil && (x.Open || x.endedAfter(d)) {
+		if d.ProvisionalAt.IsZero() || a.owner[d].accountsFor(d) {
 			due = append(due, d)
 			continue
 		}

@@ -193,7 +193,9 @@ func (s *Session) loop(ctx context.Context) {
 		s.follower.Wait(ctx, wait)
 		more := s.read()
 		wait = 0
-		if !s.caughtUp && s.stream != nil && (backlog || s.sources.lastData != lastData) {
+		awaitsStream := !s.caughtUp && s.stream != nil
+		gotData := s.sources.lastData != lastData
+		if awaitsStream && (backlog || gotData) {
 			wait = backlogPoll
 			continue
 		}
@@ -249,9 +251,15 @@ func (s *Session) waitForRelatedLines(ctx context.Context) {
 // evaluationDue reports whether the diagnosis may have changed or must be refreshed. The first evaluation is always
 // due, because a restored state can hold matches that the previous run never evaluated.
 func (s *Session) evaluationDue() bool {
-	return s.newMatches > 0 || s.evaluatedAt.IsZero() || s.refreshDue() ||
-		s.recheckAfter > 0 && time.Since(s.evaluatedAt) >= s.recheckAfter ||
-		(s.ledger.AnyOpen() || s.ledger.hasWithheldDiagnosis()) && s.logTime.Sub(s.evaluatedLogTime) >= time.Second
+	if s.newMatches > 0 || s.evaluatedAt.IsZero() || s.refreshDue() {
+		return true
+	}
+	if s.recheckAfter > 0 && time.Since(s.evaluatedAt) >= s.recheckAfter {
+		return true
+	}
+	// Even lines that match no rule advance the time, which can end an incident or settle a provisional finding.
+	dependsOnTime := s.ledger.AnyOpen() || s.ledger.hasWithheldDiagnosis()
+	return dependsOnTime && s.logTime.Sub(s.evaluatedLogTime) >= time.Second
 }
 
 func (s *Session) refreshDue() bool {

@@ -52,8 +52,10 @@ func newSourceSet(cfg Config, reading *analysis.Session, emit func(*event.Event)
 		args: cfg.Paths, limits: cfg.Analysis.Limits, reading: reading, emit: emit, warn: warn,
 		byFile: map[*File]*source{}, errors: map[string]string{},
 		isOutput: func(name string) bool {
-			return cfg.StateFile != "" && absPath(name) == absPath(cfg.StateFile) ||
-				cfg.IsOutput != nil && cfg.IsOutput(name)
+			if cfg.StateFile != "" && absPath(name) == absPath(cfg.StateFile) {
+				return true
+			}
+			return cfg.IsOutput != nil && cfg.IsOutput(name)
 		},
 	}
 	for _, p := range cfg.Paths {

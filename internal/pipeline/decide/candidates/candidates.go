@@ -62,8 +62,13 @@ func fromSignatures(s *finding.Scope) []*finding.Candidate {
 			if _, isReply := format.CommandReply.CutHeader(m.Text); isReply {
 				return true
 			}
-			return rules.HasErrorPrefix(m.Text) &&
-				(endsCommand(s, m) || canBeHarmless && endsInput(s, m) && best[m.Position()].ID == id)
+			if !rules.HasErrorPrefix(m.Text) {
+				return false
+			}
+			if endsCommand(s, m) {
+				return true
+			}
+			return canBeHarmless && endsInput(s, m) && best[m.Position()].ID == id
 		})
 		if !sig.IsFinding() && sig.Severity == diagnosis.Info && !c.FailedCommand {
 			continue
@@ -127,8 +132,11 @@ func bestSignatures(s *finding.Scope) map[event.Position]*rules.Signature {
 	outranks := func(a, b *rules.Signature, m *event.Match) bool {
 		// A signature that is never reported must not take the line of a crash, or a lasting error.
 		if a.IsFinding() != b.IsFinding() && a.Bug == nil && b.Bug == nil {
+			if m.Level >= event.LevelFatal {
+				return a.IsFinding()
+			}
 			isUndecided := a.Specificity() == b.Specificity() || isCatchAll(a) || isCatchAll(b)
-			if m.Level >= event.LevelFatal || isUndecided && lasts(a) && lasts(b) {
+			if isUndecided && lasts(a) && lasts(b) {
 				return a.IsFinding()
 			}
 		}

@@ -162,8 +162,13 @@ func (q question) isRejectedByOthers() bool {
 // connections is down at times, whatever else it accepts from the same host.
 func (q question) isServerUp() bool {
 	fromAny, fromOther := q.serverAccepted()
-	return fromOther || q.Incident != nil && q.Incident.Lead().Class != rules.Refused &&
-		(q.Incident.Lead().Own || fromAny)
+	if fromOther {
+		return true
+	}
+	if q.Incident == nil || q.Incident.Lead().Class == rules.Refused {
+		return false
+	}
+	return q.Incident.Lead().Own || fromAny
 }
 
 // doOtherHostsSucceed reports whether the backend server accepted the connections of a host without failures.

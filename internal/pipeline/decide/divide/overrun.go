@@ -54,7 +54,11 @@ func (cut Cutter) splitAfter(f *finding.Failure, at time.Time) (before, after *f
 
 // passesErrorOn reports whether f only says that dials failed, as they do for any cause.
 func passesErrorOn(f *finding.Failure) bool {
-	return f.Of.Kind == finding.Signature && !f.Own && (f.Layer == rules.DialLayer || f.Vague && f.OnDemand)
+	if f.Of.Kind != finding.Signature || f.Own {
+		return false
+	}
+	isVagueRequestError := f.Vague && f.OnDemand
+	return f.Layer == rules.DialLayer || isVagueRequestError
 }
 
 // endOfCause returns when the failures of inc that say more than that dials failed were over, or the zero time if the

@@ -64,10 +64,10 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 			if node.Kind != inventory.Router {
 				node = e.Observer
 			}
-			isBlamed := inc.Fault != nil && inc.Fault.Place[node] || node == e.Target && e.Class == rules.Refused
-			counts := e.Layer == rules.ControlLayer || e.Layer == rules.APILayer ||
-				isBlamed && node.Kind == inventory.Router
-			if at := onset[node]; !counts || !at.IsZero() && !e.Line.At.Before(at) {
+			if !showsDisconnect(e, node, inc.Fault) {
+				continue
+			}
+			if at := onset[node]; !at.IsZero() && !e.Line.At.Before(at) {
 				continue
 			}
 			back := s.History.NextConnect(e.Observer.Name, e.Target.Name, e.Line.At)
@@ -94,4 +94,18 @@ func wavesOf(s *finding.Scope, inc *finding.Incident) (waves []wave) {
 		}
 	}
 	return waves
+}
+
+// showsDisconnect reports whether e shows that node, one of its ends, is disconnected. A failing connection to a
+// controller always does. Any other counts only for a router that refused it or is to blame. fault may be nil.
+func showsDisconnect(e finding.Edge, node *inventory.Entity, fault *finding.Fault) bool {
+	if e.Layer == rules.ControlLayer || e.Layer == rules.APILayer {
+		return true
+	}
+	if node.Kind != inventory.Router {
+		return false
+	}
+	isBlamed := fault != nil && fault.Place[node]
+	refused := node == e.Target && e.Class == rules.Refused
+	return isBlamed || refused
 }

@@ -61,9 +61,13 @@ func (c *Linked) beginsWithChange() bool {
 		return false
 	}
 	failsAtStart := func(m *event.Match) bool {
+		if m.At.Sub(c.From.Time) > event.Nearby {
+			return false
+		}
 		sig := c.Scope.Rules.Signature(m.Signature)
 		isFailedDial := m.Effect == effect.Dial && m.Capture(capture.Went) != "ok" // its signature is informational
-		return m.At.Sub(c.From.Time) <= event.Nearby && (isFailedDial || sig == nil || sig.Severity != diagnosis.Info)
+		isRoutine := sig != nil && sig.Severity == diagnosis.Info
+		return isFailedDial || !isRoutine
 	}
 	return !slices.ContainsFunc(c.Incident.Members,
 		func(f *Failure) bool { return slices.ContainsFunc(f.Lines, failsAtStart) })

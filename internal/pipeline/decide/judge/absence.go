@@ -35,8 +35,10 @@ func (j *judge) explainsAbsence(c *finding.Judged, id string, absence *event.Mat
 	}
 	name := absence.Capture(capture.Member)
 	isAboutMember := func(m *event.Match) bool {
-		return endsProcess && m.Node == name || j.Peer(m) == name ||
-			m.Capture(capture.Address) == absence.Capture(capture.Address)
+		if endsProcess && m.Node == name {
+			return true // the member logged its own end
+		}
+		return j.Peer(m) == name || m.Capture(capture.Address) == absence.Capture(capture.Address)
 	}
 	return slices.ContainsFunc(solutions(c), func(a *solve.Solution) bool {
 		from, to := a.Span()

@@ -107,8 +107,12 @@ func withoutBystanders(g *group, edges []finding.Edge) []finding.Edge {
 	}
 	isEarly := func(e *inventory.Entity) bool { return !first[e].IsZero() && first[e].Sub(g.start) <= together/2 }
 	kept := generic.Filter(edges, func(e finding.Edge) bool {
+		if isEarly(e.Target) {
+			return true
+		}
 		brief := last[e.Target].Sub(first[e.Target]) < g.last.Sub(g.start)/10
-		return isEarly(e.Target) || !brief && (isEarly(e.Observer) || !closed[e.Target])
+		restarted := closed[e.Target] && !isEarly(e.Observer)
+		return !brief && !restarted
 	})
 	if len(kept) == 0 {
 		return edges

@@ -93,9 +93,13 @@ func isPartOf(e *health.Outage, c *finding.Linked) bool {
 // count only because their own logs end. Either another log must then show the recovery, or g must be one stray
 // failure.
 func (g *group) isInterruption() bool {
-	provisional := generic.Every(g.Members, func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() })
+	isProvisional := func(f *finding.Failure) bool { return !f.Of.ProvisionalAt.IsZero() }
+	if !generic.Every(g.Members, isProvisional) {
+		return false
+	}
 	recoveredElsewhere := g.Status == diagnosis.Resolved && g.Lead().LastOccurrence().Status != diagnosis.Resolved
-	return provisional && (recoveredElsewhere || len(g.Members) == 1 && g.Lead().Of.Stray)
+	isStray := len(g.Members) == 1 && g.Lead().Of.Stray
+	return recoveredElsewhere || isStray
 }
 
 // episode converts g, which is only an interruption, to an episode for BriefFailures.

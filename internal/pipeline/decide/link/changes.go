@@ -138,9 +138,12 @@ func (o onset) canFollowEdit(c *change.Change) bool {
 	if isNetworkError := lead.Class != "" && lead.Class != rules.Trust; isNetworkError {
 		return lead.Layer == rules.BackendLayer && c.CanBreak("server") && o.isAbout(c.Edit)
 	}
+	if c.CanBreak(o.failing...) {
+		return o.isAbout(c.Edit)
+	}
 	// A client that has lost a service does not dial it, so no step is known to fail.
 	isStepKnown := slices.ContainsFunc(o.failing, func(step string) bool { return step != "" })
-	return (c.CanBreak(o.failing...) || !isStepKnown && c.CanBreak("intercept")) && o.isAbout(c.Edit)
+	return !isStepKnown && c.CanBreak("intercept") && o.isAbout(c.Edit)
 }
 
 // isTooLate reports whether a change followed the first failure.
@@ -196,13 +199,16 @@ func (o onset) isProducedBy(c *change.Change) bool {
 	if isSelfEvident || lead.Displaced || !slices.Contains(o.suspects, c.Line.Node) {
 		return false
 	}
-	layer := lead.Layer
+	breaks := func(layer rules.Layer) bool { return c.CanBreak(string(layer)) && o.concerns(c.Line, g) }
 	isDown := g.Fault != nil && slices.Contains([]string{"refusing", "down", "stopped"}, g.Fault.ID)
 	if isDown {
-		layer = rules.ProcessLayer
+		return breaks(rules.ProcessLayer)
 	}
-	isRefusal := lead.Class == "" && !lead.Own && (g.Fault == nil || g.Fault.IsShared)
-	return (isDown || isRefusal) && c.CanBreak(string(layer)) && o.concerns(c.Line, g)
+	if g.Fault != nil && !g.Fault.IsShared {
+		return false
+	}
+	isRejection := lead.Class == "" && !lead.Own
+	return isRejection && breaks(lead.Layer)
 }
 
 // stoppedAtOnset reports whether the node's start at the given time completes a restart that began, with an orderly

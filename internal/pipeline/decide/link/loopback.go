@@ -48,7 +48,8 @@ func reachedLoopback(h *hypothesis) answer {
 		peers := slices.Concat(h.Place.Sorted(), h.n.Inventory.Nodes().Sorted(), e.Providers().Sorted())
 		for _, peer := range peers {
 			at := h.n.History.NextConnect(e.Name, peer.Name, time.Time{})
-			if !at.IsZero() && at.Before(h.g.last) && (h.Place[peer] || inventory.IsLoopback(peer.Host)) {
+			wasConnected := !at.IsZero() && at.Before(h.g.last)
+			if wasConnected && (h.Place[peer] || inventory.IsLoopback(peer.Host)) {
 				return yes.because(nil, "%s had been connected to %s", e.Name, peer.Name)
 			}
 		}

@@ -93,8 +93,11 @@ func (n *network) mapFailure(m *mapBuilder, f *finding.Failure, core inventory.S
 // end of its connection is in the core of the incident.
 func (n *network) failingEdges(f *finding.Failure, core inventory.Set) []finding.Edge {
 	return generic.Filter(f.Edges, func(e finding.Edge) bool {
+		if e.Class != "" {
+			return true
+		}
 		touchesCore := core[e.Observer] || core[e.Target]
-		return e.Class != "" || touchesCore && (n.isWarning(e.Line.Signature) || isLoss(e))
+		return touchesCore && (n.isWarning(e.Line.Signature) || isLoss(e))
 	})
 }
 

@@ -67,16 +67,30 @@ func (s search) differentStart() (clues []finding.Clue) {
 		if good != nil && s.startOf(good.Line) != nil && s.hasOtherSettings(a.Line, good.Line) {
 			c.Former = good.Line
 		}
-		isExtra := good == nil && (previous != nil || next != nil && s.isNew(a))
-		isOdd := isExtra || s.isNew(a) && s.isUnknownProblem(a.Line)
-		if s.isKnownProblem(a.Line) { // a member of a troubled cluster starts with many, all of them symptoms
-			isOdd = (isExtra || s.isNew(a)) && !s.g.Lead().IsFromHistory()
-		}
-		if c.Former != nil || a.Previous == nil && s.namesFailingPort(a.Line) || isOdd && !s.isAccountedFor(a.Line) {
+		canCompare := previous != nil || (next != nil && s.isNew(a))
+		isExtra := good == nil && canCompare
+		if c.Former != nil || s.standsOut(a, isExtra) {
 			clues = append(clues, c)
 		}
 	}
 	return clues
+}
+
+// standsOut reports whether a line of the latest startup is a clue by its presence alone. isExtra says that a good
+// startup lacked the line.
+func (s search) standsOut(a *survey.Appearance, isExtra bool) bool {
+	if a.Previous == nil && s.namesFailingPort(a.Line) {
+		return true
+	}
+	if !isExtra && !s.isNew(a) {
+		return false
+	}
+	if s.isKnownProblem(a.Line) {
+		// A member of a troubled cluster starts with many, all of them symptoms.
+		return !s.g.Lead().IsFromHistory() && !s.isAccountedFor(a.Line)
+	}
+	isOdd := isExtra || s.isUnknownProblem(a.Line)
+	return isOdd && !s.isAccountedFor(a.Line)
 }
 
 // repairingStart returns the node's process that started as the incident ended, or nil.

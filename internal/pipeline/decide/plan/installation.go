@@ -182,19 +182,21 @@ func (a *stepAdapter) targetInstallation(
 		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
 			same = append(same, n)
 		}
-		kindMatches := n.Kind == kind || kind == "" || isBuiltInTunneler && n.Kind == diagnosis.Router
+		runsTunneler := isBuiltInTunneler && n.Kind == diagnosis.Router
+		kindMatches := n.Kind == kind || kind == "" || runsTunneler
 		if one && kindMatches && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}
 	}
 	needsServer := kind == diagnosis.Controller || kind == diagnosis.Router
+	runsOnDesktop := !needsServer || strings.HasPrefix(command, "ziti ")
 	isOnlyWindows := len(a.nodes) == 1 && a.nodes[0].Installation == "windows"
 	switch {
 	case len(meant) == 1:
 		return a.installations[meant[0].Name], meant[0].Version
 	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
 		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
-	case isOnlyWindows && a.detector.IsLocal(on.Place) && (!needsServer || strings.HasPrefix(command, "ziti ")):
+	case isOnlyWindows && a.detector.IsLocal(on.Place) && runsOnDesktop:
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	case needsServer && a.given.All.IsDesktop():
 	case kind != "" || one || a.detector.PresumesPackage(command):

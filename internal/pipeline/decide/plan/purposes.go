@@ -99,8 +99,14 @@ func (d *draft) namesCause() bool {
 // restart alone does not say what was changed.
 func (d *draft) showsWhatChanged() bool {
 	inc := d.Finding.Incident
+	if inc == nil {
+		return false
+	}
+	if inc.Cause != nil {
+		return true
+	}
 	isEdit := func(t diagnosis.Turn) bool { return t.Kind == diagnosis.Edited && t.Time.After(d.From.Time) }
-	return inc != nil && (inc.Cause != nil || len(inc.LastEdits) > 0 && slices.ContainsFunc(d.WhatHappened, isEdit))
+	return len(inc.LastEdits) > 0 && slices.ContainsFunc(d.WhatHappened, isEdit)
 }
 
 // isForRecurrence reports whether steps do not tell the repair from what follows a recovery. Advice on prevention does

@@ -162,10 +162,17 @@ func (q *inquiry) settle() (all []finding.Settlement) {
 		steps = q.c.Signature.Steps.Get()
 	}
 	for _, cause := range rules.ListedCauses {
+		if !rules.RefersTo(steps, cause) {
+			continue
+		}
 		var last *finding.Settlement
 		for _, t := range listTests {
-			if t.cause == cause && rules.RefersTo(steps, cause) && (last == nil || !last.Confirmed) {
-				last, q.asked = q.run(t), true
+			if t.cause != cause {
+				continue
+			}
+			last, q.asked = q.run(t), true
+			if last != nil && last.Confirmed {
+				break
 			}
 		}
 		if last != nil {
