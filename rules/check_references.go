@@ -128,22 +128,18 @@ func ReferencedNames(want string) []string {
 }
 
 // checkSamples checks that a built-in signature with conditions has a sample that matches and one that does not.
+// A user's override is exempt, because its samples may be older than the conditions.
 func (c *checker) checkSamples(sig *Signature) {
-	for _, f := range sig.files {
-		if !c.set.builtin[f] {
-			continue
-		}
-		if len(sig.When) == 0 {
-			return
-		}
-		samples := sig.Samples.Get()
-		if len(samples.Match) == 0 {
-			c.fail(sig.pos, sig.ID, "missing samples.match; add a real log line that the signature must match")
-		}
-		if len(samples.NoMatch) == 0 {
-			c.fail(sig.pos, sig.ID, "missing samples.no-match; add a similar line that the signature must not match")
-		}
+	isUserFile := func(file string) bool { return !c.set.builtin[file] }
+	if len(sig.When) == 0 || slices.ContainsFunc(sig.files, isUserFile) {
 		return
+	}
+	samples := sig.Samples.Get()
+	if len(samples.Match) == 0 {
+		c.fail(sig.pos, sig.ID, "missing samples.match; add a real log line that the signature must match")
+	}
+	if len(samples.NoMatch) == 0 {
+		c.fail(sig.pos, sig.ID, "missing samples.no-match; add a similar line that the signature must not match")
 	}
 }
 
