@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,7 +58,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 
 func TestPack_HasNoMisspelledPlaceholders(t *testing.T) {
 	t.Parallel()
-	for _, err := range builtInPack(t).Misspellings(decide.Placeholders()) {
+	for _, err := range slices.Concat(builtInPack(t).Misspellings(decide.Placeholders())) {
 		t.Error(err)
 	}
 }

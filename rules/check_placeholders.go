@@ -21,11 +21,13 @@ func suppliedNames(contexts []fill.Reference) []string {
 	return names
 }
 
+// warnOnly lists the supplied names whose misspellings passed "rules check" in a released version, and so still must.
+var warnOnly = []string{"configuration", "datadir", "dial", "identity", "stopped-voters"}
+
 // Misspellings returns the placeholders that nothing can fill, and that resemble one that something can. Any other
 // unknown placeholder is a value for the reader to supply. A rule with a misspelling still loads.
-func (s *Set) Misspellings(contexts []fill.Reference) ValidationErrors {
+func (s *Set) Misspellings(contexts []fill.Reference) (errs, warnings ValidationErrors) {
 	supplied := suppliedNames(contexts)
-	var errs ValidationErrors
 	check := func(p position, id string, known map[string]bool, texts ...string) {
 		for _, name := range fill.Names(strings.Join(texts, " ")) {
 			head, part, _ := strings.Cut(strings.TrimPrefix(name, "."), ".")
@@ -36,13 +38,16 @@ func (s *Set) Misspellings(contexts []fill.Reference) ValidationErrors {
 			if known[head] || slices.Contains(supplied, head) {
 				continue
 			}
-			for _, want := range slices.Concat(textutil.SortedKeys(known), supplied) {
-				if isTypoOf(head, want) {
-					errs.add(p, id, "unknown placeholder {%s}; did you mean {%s}?",
-						name, strings.Replace(name, head, want, 1))
-					break
-				}
+			names := slices.Concat(textutil.SortedKeys(known), supplied)
+			i := slices.IndexFunc(names, func(want string) bool { return isTypoOf(head, want) })
+			if i < 0 {
+				continue
 			}
+			want, list := names[i], &errs
+			if !known[want] && slices.Contains(warnOnly, want) {
+				list = &warnings
+			}
+			list.add(p, id, "unknown placeholder {%s}; did you mean {%s}?", name, strings.Replace(name, head, want, 1))
 		}
 	}
 	for _, sig := range s.Signatures {
@@ -58,7 +63,7 @@ func (s *Set) Misspellings(contexts []fill.Reference) ValidationErrors {
 	for _, dg := range s.Diagnoses {
 		check(dg.pos, dg.ID, s.boundNames(dg), diagnosisTexts(dg)...)
 	}
-	return errs
+	return errs, warnings
 }
 
 // boundNames returns the names that any variant of a diagnosis binds. A match of signatures also has "MATCH.CAPTURE"
