@@ -15,7 +15,11 @@ func BenchmarkOutages(b *testing.B) {
 	for _, c := range []struct {
 		name     string
 		generate func(int) []byte
-	}{{"relapses", relapsesLog}, {"backends", failingBackendsLog}} {
+	}{
+		{"relapses", func(n int) []byte { return relapsesLog(n, 24) }},         // one incident
+		{"distant-relapses", func(n int) []byte { return relapsesLog(n, 72) }}, // an incident each
+		{"backends", failingBackendsLog},
+	} {
 		for _, n := range []int{600, 1800} {
 			b.Run(fmt.Sprintf("%s-%d", c.name, n), func(b *testing.B) {
 				file := filepath.Join(b.TempDir(), "host.log")
@@ -26,12 +30,13 @@ func BenchmarkOutages(b *testing.B) {
 	}
 }
 
-// relapsesLog returns the log of a hosting tunneler whose backend goes down n times, at irregular intervals.
-func relapsesLog(n int) []byte {
+// relapsesLog returns the log of a hosting tunneler whose backend goes down n times, at irregular intervals of at
+// least so many minutes.
+func relapsesLog(n, minutes int) []byte {
 	var log bytes.Buffer
 	var elapsed time.Duration
 	for relapse := range n {
-		for dial := range 24 + relapse*relapse%23 {
+		for dial := range minutes + relapse*relapse%23 {
 			elapsed += time.Minute
 			writeHostedDial(&log, elapsed, 0, dial < 8)
 		}

@@ -57,7 +57,7 @@ type server struct {
 // that they fail for different causes. Services whose failures are too brief to report are left out.
 func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	var groups [][]*serviceOutage
-	seen := backendSet{services: map[string]bool{}, addresses: map[string]bool{}}
+	seen := outageSet{services: map[string]bool{}, addresses: map[string]bool{}}
 	for _, service := range textutil.SortedKeys(c.byService) {
 		for _, o := range c.outagesOf(service, from, to) {
 			joined := []*serviceOutage{o}
@@ -87,14 +87,16 @@ func (c *Conclusions) SeparateOutages(from, to time.Time) []Outage {
 	return all
 }
 
-// A backendSet sums up some outages, so that each of many refusing backends need not be compared with all the others.
-type backendSet struct {
+// An outageSet sums up some outages, so that each of many relapses or refusing backends need not be compared with all
+// the others.
+type outageSet struct {
+	lastFailure         time.Time
 	services, addresses map[string]bool
 	hasOtherFault       bool // one of the outages is not at a known backend
 }
 
 // add adds o, and reports whether areIndependent is sure to hold for o and every outage before it.
-func (s *backendSet) add(o *serviceOutage) (isAlone bool) {
+func (s *outageSet) add(o *serviceOutage) (isAlone bool) {
 	if !o.AtBackend || len(o.servers) == 0 {
 		s.hasOtherFault = true
 	}
@@ -104,7 +106,10 @@ func (s *backendSet) add(o *serviceOutage) (isAlone bool) {
 		isShared = isShared || s.addresses[x.address]
 		s.addresses[x.address] = true
 	}
-	return o.refused && !isShared && !s.hasOtherFault
+	isLaterPhase := !o.Opens.IsZero() && s.lastFailure.Sub(o.From) < staggered
+	s.lastFailure = event.Later(s.lastFailure, o.Last)
+	hasOwnBackend := o.refused && !isShared && !s.hasOtherFault
+	return isLaterPhase || hasOwnBackend
 }
 
 // Join returns the outage that consists of o and others.
@@ -134,11 +139,25 @@ func (o Outage) Overlaps(other Outage) bool {
 	return other.Last.Sub(o.From) > event.Nearby && o.Last.Sub(other.From) > event.Nearby
 }
 
+// indexedDials holds the dials of one service in the forms that each of its outages searches.
+type indexedDials struct {
+	failures []time.Time // in order
+	index    func() *timeIndex
+}
+
+func (n *Network) indexedDialsOf(service string) *indexedDials {
+	if n.indexedDials[service] == nil {
+		dials := n.outcomes(service)
+		index := sync.OnceValue(func() *timeIndex { return newTimeIndex(dials) })
+		n.indexedDials[service] = &indexedDials{failures: timesOf(dials, false), index: index}
+	}
+	return n.indexedDials[service]
+}
+
 // outagesOf returns the outages of one service that overlap a period.
 func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serviceOutage) {
-	dials := c.outcomes(service)
-	failures := timesOf(dials, false)
-	index := sync.OnceValue(func() *timeIndex { return newTimeIndex(dials) })
+	dials := c.indexedDialsOf(service)
+	failures, index := dials.failures, dials.index
 	spans := c.spansOf(service)
 	for i, s := range spans {
 		if s.last.Before(from) || s.from.After(to) {
@@ -147,7 +166,7 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		o := &serviceOutage{servers: map[server]bool{}, refused: true}
 		first := sort.Search(len(failures), func(k int) bool { return !failures[k].Before(s.from) })
 		end := sort.Search(len(failures), func(k int) bool { return failures[k].After(s.last) })
-		o.Services, o.Failures = []string{service}, failures[first:end]
+		o.Services, o.Failures = []string{service}, slices.Clone(failures[first:end])
 		if len(health.AttemptsAt(slices.Clone(o.Failures))) < 2 {
 			continue
 		}

@@ -115,7 +115,8 @@ func (n *Network) leftBackendFailing(service string, from, last time.Time) bool 
 	l := n.ledgerOf(service)
 	for i := l.index(last.Add(1)) - 1; i >= 0 && !l.failures[i].at.Before(from); i-- {
 		if f := l.failures[i]; f.reach() == ReachedHost {
-			_, worked := health.FirstBetween(n.Successes(service, f.at, last), f.at, last)
+			successes := n.successesOn(route{service: n.names.Services.Name(service)})
+			_, worked := health.FirstBetween(successes, f.at, last)
 			return !worked
 		}
 	}

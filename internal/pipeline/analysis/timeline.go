@@ -45,9 +45,10 @@ func (o *Outcome) incidents(found []diagnosis.Diagnosis) []views.Incident {
 	var out []views.Incident
 	entities := sync.OnceValue(o.Entities)
 	add := func(d *diagnosis.Diagnosis, listed bool) {
+		undated := undatedNodes(d)
 		for _, oc := range occurrencesOf(d) {
 			out = append(out, views.Incident{
-				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc, entities),
+				Occurrence: oc, Finding: diagnosis.FindingID(d.ID), Parts: o.involvedNodes(d, &oc, undated, entities),
 				Services: unhostedServices(d, &oc), Listed: listed,
 			})
 		}
@@ -84,9 +85,17 @@ func isReported(d *diagnosis.Diagnosis, oc *diagnosis.Occurrence) bool {
 	return oc.Status == diagnosis.Ongoing || !oc.End().Before(d.From.Time)
 }
 
+// undatedNodes returns the nodes of d that none of its occurrences lists.
+func undatedNodes(d *diagnosis.Diagnosis) []string {
+	return slices.DeleteFunc(slices.Clone(d.Nodes), func(node string) bool {
+		return slices.ContainsFunc(d.Occurrences,
+			func(oc diagnosis.Occurrence) bool { return slices.Contains(oc.Nodes, node) })
+	})
+}
+
 // involvedNodes returns the part that each node has in one occurrence of d.
 func (o *Outcome) involvedNodes(
-	d *diagnosis.Diagnosis, oc *diagnosis.Occurrence, entities func() []diagnosis.Entity,
+	d *diagnosis.Diagnosis, oc *diagnosis.Occurrence, undated []string, entities func() []diagnosis.Entity,
 ) map[string]diagnosis.Involvement {
 	parts := map[string]diagnosis.Involvement{}
 	add := func(part diagnosis.Involvement, nodes []string) {
@@ -100,10 +109,7 @@ func (o *Outcome) involvedNodes(
 	}
 	add(diagnosis.AtFault, d.Place)
 	add(diagnosis.Observer, oc.Nodes)
-	add(diagnosis.Observer, slices.DeleteFunc(slices.Clone(d.Nodes), func(node string) bool {
-		return slices.ContainsFunc(d.Occurrences,
-			func(other diagnosis.Occurrence) bool { return slices.Contains(other.Nodes, node) })
-	}))
+	add(diagnosis.Observer, undated)
 	if d.Impact != nil {
 		add(diagnosis.AffectedClient, d.Impact.Clients)
 	}

@@ -91,6 +91,10 @@ func phasesOf(services []string, outages []dial.Outage) (phases []dial.Outage) {
 		if !textutil.Intersect(services, o.Services) {
 			continue
 		}
+		if o.AtBackend { // no fault in the network, so the phases need not be searched
+			phases = append(phases, o)
+			continue
+		}
 		if i := slices.IndexFunc(phases, func(p dial.Outage) bool { return isSameNetworkFault(p, o) }); i >= 0 {
 			phases[i] = phases[i].Join(o)
 		} else {
@@ -100,9 +104,9 @@ func phasesOf(services []string, outages []dial.Outage) (phases []dial.Outage) {
 	return phases
 }
 
-// isSameNetworkFault reports whether o is part of a phase.
+// isSameNetworkFault reports whether o, which is not at a backend server, is part of a phase.
 func isSameNetworkFault(phase, o dial.Outage) bool {
-	if phase.AtBackend || o.AtBackend {
+	if phase.AtBackend {
 		return false
 	}
 	lostAnotherNode := o.Down != "" && o.Down != phase.Down
