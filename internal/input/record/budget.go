@@ -24,7 +24,8 @@ var (
 	LiveBudget  = Budget{Samples: 3_000, Series: 10_000, Runs: 6_000, Ticks: 40_000}
 )
 
-func (b Budget) plus(o Budget) Budget {
+// Plus returns the sum of two budgets.
+func (b Budget) Plus(o Budget) Budget {
 	return Budget{b.Samples + o.Samples, b.Series + o.Series, b.Runs + o.Runs, b.Ticks + o.Ticks}
 }
 
@@ -40,6 +41,14 @@ func (b Budget) load(of Budget) float64 {
 }
 
 func (l *Log) usage() Budget { return Budget{len(l.samples), len(l.series), l.runs, l.ticks.length} }
+
+// Usage returns how much s keeps.
+func (s *Store) Usage() Budget { return s.used }
+
+// Allows reports whether usage is within the budget of s.
+func (s *Store) Allows(usage Budget) bool {
+	return usage.Samples <= s.budget.Samples && usage.load(s.budget) <= 1
+}
 
 // Shrink gives up what exceeds a smaller budget, once.
 func (s *Store) Shrink(to Budget) {
@@ -128,7 +137,7 @@ func (s *Store) holds(source string, line int) bool { return s.Hold != nil && s.
 func (s *Store) recount() {
 	s.used = Budget{}
 	for _, l := range s.logs {
-		s.used = s.used.plus(l.usage())
+		s.used = s.used.Plus(l.usage())
 	}
 }
 

@@ -103,7 +103,7 @@ func (s *Store) Merge(fork *Store) {
 		}
 		s.byKey[l.Key] = l
 		s.logs = append(s.logs, l)
-		s.used = s.used.plus(l.usage())
+		s.used = s.used.Plus(l.usage())
 	}
 	s.seq += fork.seq
 	s.enforceBudget()

@@ -56,6 +56,16 @@ func FindSplitDumps(sources []diagnosis.Source) SplitDumps {
 // Any reports whether some dump is split.
 func (d SplitDumps) Any() bool { return len(d.whole) > 0 }
 
+// Affect reports whether a stream may have a part of a dump.
+func (d SplitDumps) Affect(key Key) bool {
+	for start := range d.whole {
+		if start.Source == key.Source {
+			return true
+		}
+	}
+	return d.restEnd[key] > 0
+}
+
 // Whole returns the whole text of the dump that e is the first part of, or "".
 func (d SplitDumps) Whole(e *event.Event) string {
 	return d.whole[event.Position{Source: e.Source, Line: e.Line}]

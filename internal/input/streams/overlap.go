@@ -80,6 +80,9 @@ func FindOverlaps(sources []diagnosis.Source, edges *Edges) Overlaps {
 // Any reports whether some lines were read twice.
 func (o Overlaps) Any() bool { return len(o.byStream) > 0 }
 
+// Affect reports whether some lines of a stream are repeats.
+func (o Overlaps) Affect(key Key) bool { return len(o.byStream[key]) > 0 }
+
 // Unremoved returns what is left of o if the input cannot be read again to skip the repeated lines: a warning.
 func (o Overlaps) Unremoved() Overlaps {
 	if o.Any() {

@@ -182,6 +182,15 @@ func (c *Collector) Fork(share float64) *Collector {
 	return fork
 }
 
+// Discard forgets a fork that will not be merged, so that its source can be read again.
+func (c *Collector) Discard(fork *Collector) {
+	c.applied.mu.Lock()
+	defer c.applied.mu.Unlock()
+	for _, s := range fork.order {
+		delete(c.applied.bySource, s.Key.Source)
+	}
+}
+
 // Merge adds the matches of a fork as if they had been passed to c.Add. The fork must not be used afterwards.
 func (c *Collector) Merge(fork *Collector) {
 	kinds := make([]int32, len(fork.commandNames))

@@ -28,6 +28,11 @@ type readJob struct {
 	done      chan struct{}
 	err       error // set if reading panicked
 
+	readResult
+}
+
+// readResult is what one source contributes to a pass.
+type readResult struct {
 	forks     []*sessionFork // one for each rule set
 	stats     []diagnosis.Source
 	evidence  []parser.EvidenceFile
@@ -48,13 +53,27 @@ type worker struct {
 	matchers map[*rules.Set]*rules.Matcher
 }
 
-// readAll reads the sources into sess and returns their statistics, in order. It stops early if ctx is canceled.
-func (sess *Session) readAll(
-	ctx context.Context, sources []*parser.Source, rec *smallInputRecorder,
-) []diagnosis.Source {
+func newReadJobs(sources []*parser.Source) []*readJob {
+	var total int64
+	for _, s := range sources {
+		total += s.Size()
+	}
+	fairShare := total / int64(runtime.GOMAXPROCS(0))
+	jobs := make([]*readJob, len(sources))
+	for i, s := range sources {
+		jobs[i] = &readJob{source: s, share: 1, readAhead: s.Size() == 0 || s.Size() > fairShare*2/3}
+		if s.Size() > 0 {
+			jobs[i].share = float64(s.Size()) / float64(total)
+		}
+	}
+	return jobs
+}
+
+// runJobs reads the source of each job, and passes the jobs to finish in order. It stops early if ctx is canceled.
+func (sess *Session) runJobs(ctx context.Context, jobs []*readJob, finish func(*readJob)) {
 	queue := make(chan *readJob, readWindow)
 	var workers sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {
+	for range min(runtime.GOMAXPROCS(0), readWindow, len(jobs)) {
 		workers.Go(func() {
 			w := worker{matchers: map[*rules.Set]*rules.Matcher{}}
 			for j := range queue {
@@ -66,38 +85,24 @@ func (sess *Session) readAll(
 	defer workers.Wait()
 	defer close(queue)
 
-	var total int64
-	for _, s := range sources {
-		total += s.Size()
-	}
-	fairShare := total / int64(runtime.GOMAXPROCS(0))
-
-	var stats []diagnosis.Source
 	var pending []*readJob
 	for {
-		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
-			j := &readJob{source: sources[0], done: make(chan struct{})}
-			j.readAhead = j.source.Size() == 0 || j.source.Size() > fairShare*2/3
-			j.share = 1
-			if j.source.Size() > 0 {
-				j.share = float64(j.source.Size()) / float64(total)
-			}
+		for ; len(pending) < readWindow && len(jobs) > 0 && ctx.Err() == nil; jobs = jobs[1:] {
+			j := jobs[0]
+			j.done, j.readResult = make(chan struct{}), readResult{}
 			pending = append(pending, j)
 			queue <- j
 		}
 		if len(pending) == 0 {
-			return stats
+			return
 		}
 		j := pending[0]
-		pending[0] = nil
 		pending = pending[1:]
 		<-j.done
 		if j.err != nil {
 			panic(j.err)
 		}
-		sess.merge(j)
-		rec.merge(&j.recorder)
-		stats = append(stats, j.stats...)
+		finish(j)
 	}
 }
 
@@ -138,16 +143,21 @@ func (w *worker) fork(parent *Session, j *readJob) *sessionFork {
 	return f
 }
 
-// merge adds the results of a finished job to sess.
-func (sess *Session) merge(j *readJob) {
-	sess.edges.Merge(&j.edges)
-	sess.tentative = append(sess.tentative, j.tentative)
+// mergeMatches adds the forks of a finished job to their parents, and releases its result.
+func (j *readJob) mergeMatches() {
 	for _, f := range j.forks {
 		f.parent.History.Merge(f.History)
 		f.parent.unknown.Merge(f.unknown)
 		f.parent.survey.Merge(&f.survey)
 		f.parent.unfiltered = f.parent.unfiltered || f.unfiltered
 	}
+	j.readResult = readResult{}
+}
+
+// mergeSummary adds to sess what a finished job has apart from its matches. None of that depends on what is settled.
+func (sess *Session) mergeSummary(j *readJob) {
+	sess.edges.Merge(&j.edges)
+	sess.tentative = append(sess.tentative, j.tentative)
 	maps.Copy(sess.commands, j.commands)
 	for _, file := range j.evidence {
 		sess.Options.Evidence(file)

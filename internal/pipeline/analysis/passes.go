@@ -28,11 +28,18 @@ func (s *settled) commonTime(e *event.Event) time.Time {
 	return e.Time.Add(-s.offsets[streams.Key{Source: e.Source, Stream: e.Stream}])
 }
 
-// A pass is one reading of all sources.
-type pass struct {
-	*Session
-	sources  []diagnosis.Source
-	recorder smallInputRecorder
+// rejoins reports whether some lines of a finished job count differently because of the lines of another source.
+func (s *settled) rejoins(j *readJob) bool {
+	for i := range j.stats {
+		for _, stream := range j.stats[i].Streams {
+			key := streams.Key{Source: j.stats[i].Name, Stream: stream.ID}
+			inheritsProgram := len(j.tentative) > 0 && s.programs[key] != ""
+			if inheritsProgram || s.overlaps.Affect(key) || s.dumps.Affect(key) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 var errReadOnce = errors.New("this time range requires reading the pipe twice, but it is over 1 GiB or TMPDIR is " +
@@ -45,7 +52,7 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	run := func(s settled) {
 		p = &pass{Session: a.newSession(s)}
 		p.Options.Owners = owners
-		p.sources = p.readAll(ctx, sources, &p.recorder)
+		p.readAll(ctx, sources)
 		for sess := p.Session; sess != nil; sess = sess.trusted {
 			sess.lacksZiti = owners.LacksZiti()
 			sess.evidence.AssignDevices(p.sources)
@@ -81,6 +88,9 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 	rejoins := s.overlaps.Any() || s.dumps.Any() || s.programs.changeMatches(a.Rules, p.tentative)
 	clipsSkewedClocks := !s.to.IsZero() && len(s.offsets) > 0
 	switch again := rangeMoved || rejoins || clipsSkewedClocks; {
+	case again && p.isProvisional && rewind():
+		p.settle(s)
+		p.rereadRejoined(ctx)
 	case again && rewind():
 		run(s)
 	case ctx.Err() == nil && rangeMoved:
@@ -89,6 +99,7 @@ func (a *Analyzer) read(ctx context.Context, sources []*parser.Source) (*pass, e
 		s.overlaps = s.overlaps.Unremoved()
 		p.settle(s)
 	}
+	p.mergeHeld()
 	return p, ctx.Err()
 }
 
@@ -101,6 +112,11 @@ func (a *Analyzer) absoluteRange() (s settled) {
 		s.to = a.Until.Resolve(time.Time{}, time.Time{})
 	}
 	return s
+}
+
+// rangeDependsOnLogs reports whether the time range needs the times of the logs or the offsets of their clocks.
+func (a *Analyzer) rangeDependsOnLogs() bool {
+	return !a.Since.IsAbsolute() || a.Until != (timespec.Spec{})
 }
 
 // completeCalendar adds to c the dates that some streams show and others lacked, and reports whether there are any.
@@ -138,7 +154,7 @@ func statedYear(sources []diagnosis.Source) time.Time {
 func (sess *Session) settleTimeRange() settled {
 	a := sess.analyzer
 	s := sess.settled
-	if a.Since.IsAbsolute() && a.Until == (timespec.Spec{}) {
+	if !a.rangeDependsOnLogs() {
 		return s
 	}
 	history := sess.buildHistory()
