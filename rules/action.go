@@ -40,7 +40,9 @@ func (s *Set) addActions(d *decoder, root *yaml.Node, more []Action) {
 		if !IsID(a.Name) || a.Command == "" {
 			d.fail(mappingValue(root, "actions"), "action %q needs a name in lowercase and a command", a.Name)
 		}
-		s.actions = append(slices.DeleteFunc(s.actions, func(o Action) bool { return o.Name == a.Name }), a)
+		hasSameName := func(o Action) bool { return o.Name == a.Name }
+		s.redefinesAdvice = s.redefinesAdvice || slices.ContainsFunc(s.actions, hasSameName)
+		s.actions = append(slices.DeleteFunc(s.actions, hasSameName), a)
 	}
 }
 

@@ -22,6 +22,9 @@ var purposes = []diagnosis.Purpose{
 func (c *checker) checkRecipes() {
 	for _, id := range textutil.SortedKeys(c.set.recipes) {
 		r := c.set.recipes[id]
+		if !c.needsAdviceCheck(r.pos) {
+			continue
+		}
 		if !IsID(id) {
 			c.fail(r.pos, id, "invalid id; use lowercase letters, digits and hyphens")
 		}

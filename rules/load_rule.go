@@ -131,6 +131,7 @@ func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
 }
 
 func (l *fileLoader) addRecipe(id string, n *yaml.Node) {
+	l.set.redefinesAdvice = l.set.redefinesAdvice || l.set.recipes[id] != nil
 	r := copyOf(l.set.recipes[id])
 	l.d.read(n, r)
 	l.set.recipes[id] = r

@@ -244,6 +244,9 @@ func (s *Set) applyMoves() {
 func (s *Set) applyDiagnosisMoves() {
 	for _, mv := range s.moves {
 		keys, from, to := s.overridden[mv.From], s.diagByID[mv.From], s.diagByID[mv.To]
+		if len(keys) == 0 {
+			continue
+		}
 		if sig := s.Signature(mv.From); from == nil && sig != nil {
 			from = &Diagnosis{Enabled: sig.Enabled, Severity: sig.Severity}
 		}

@@ -30,16 +30,7 @@ func quotedName(value string) string {
 // wordings, so an override of a signature's texts cannot take lines away from the signatures that quote it.
 func (s *Set) resolveQuotes() (errs ValidationErrors) {
 	ids := textutil.SortedKeys(s.byID)
-	wordings := map[string][]wording{}
-	for _, id := range ids {
-		for _, t := range s.byID[id].wordings() {
-			for _, name := range s.AllIDs(id) {
-				wordings[name] = append(wordings[name], t)
-			}
-			wordings[t.Quote] = append(wordings[t.Quote], t)
-		}
-	}
-	delete(wordings, "")
+	wordings := s.quotedWordings(ids)
 	added := 0
 	for _, id := range ids {
 		sig := s.byID[id]
@@ -65,6 +56,27 @@ func (s *Set) resolveQuotes() (errs ValidationErrors) {
 		}
 	}
 	return errs
+}
+
+// quotedWordings returns the wordings of each name that a condition quotes, in the order of the signatures in ids.
+func (s *Set) quotedWordings(ids []string) map[string][]wording {
+	wordings := map[string][]wording{}
+	for _, sig := range s.byID {
+		for _, c := range slices.Concat(sig.When, sig.Unless) {
+			wordings[c.quote.name] = nil
+		}
+	}
+	delete(wordings, "")
+	for _, id := range ids {
+		for _, w := range s.byID[id].wordings() {
+			for _, name := range append(s.AllIDs(id), w.Quote) {
+				if earlier, isQuoted := wordings[name]; isQuoted {
+					wordings[name] = append(earlier, w)
+				}
+			}
+		}
+	}
+	return wordings
 }
 
 func withoutRepeatedQuotes(all []Condition) []Condition {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -78,5 +79,49 @@ func BenchmarkLoad(b *testing.B) {
 		if _, err := Load(fsys, nil); err != nil {
 			b.Fatal(err)
 		}
+	}
+}
+
+func TestShared_KeepsUserRulesOutOfLaterLoads(t *testing.T) {
+	pack := Shared(packWithTitle("Built in"))
+	user := []rules.File{{Name: "mine.yaml", Text: "signatures: [{id: peer-lost, title: Mine}]"}}
+	load := func(files []rules.File, title string) *rules.Set {
+		set, err := Load(pack, files)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := set.Signature("peer-lost").Title; got != title {
+			t.Errorf("title %q, want %q", got, title)
+		}
+		return set
+	}
+	load(user, "Mine")
+	plain := load(nil, "Built in")
+	load(user, "Mine")
+	if load(nil, "Built in") != plain {
+		t.Error("the pack was loaded again")
+	}
+}
+
+func TestLoad_ReportsOverrideThatBreaksBuiltinRule(t *testing.T) {
+	pack := packWithTitle("Built in")
+	pack["pack/mesh/advice.yaml"] = &fstest.MapFile{Data: []byte(`
+actions: [{name: greet, command: echo hello}]
+recipes:
+  - {id: inner, steps: [{do: Wait.}]}
+  - {id: outer, steps: [{do: Greet., command: '@greet'}, {recipe: inner}]}
+`)}
+	for override, want := range map[string]string{
+		"actions: [{name: greet, args: [whom], command: echo}]":             "advice.yaml:5",
+		"recipes: [{id: inner, steps: [{recipe: outer}]}]":                  "advice.yaml:5",
+		"signatures: [{id: peer-lost, steps: [{do: Go., command: '@go'}]}]": "unknown action @go",
+	} {
+		_, err := Load(pack, []rules.File{{Name: "mine.yaml", Text: override}})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got error %v, want one with %q", override, err, want)
+		}
+	}
+	if _, err := Load(pack, nil); err != nil {
+		t.Errorf("without overrides: %v", err)
 	}
 }

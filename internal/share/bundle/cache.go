@@ -9,6 +9,7 @@ import (
 // Deriving these from the pack costs more than redacting a small report, so a process that writes several reports does
 // it once. Callers must not modify the results.
 var (
+	cachedSteps      = cacheLast(ruleSteps)
 	cachedCommands   = cacheLast(ruleCommands)
 	cachedSentences  = cacheLast(ruleSentences)
 	cachedStatements = cacheLast(func(text string) (parsed parsedStatements) {

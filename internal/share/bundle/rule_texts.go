@@ -14,7 +14,7 @@ func ruleCommands(set *rules.Set) []string {
 			commands = append(commands, c.Command)
 		}
 	}
-	for _, s := range ruleSteps(set) {
+	for _, s := range cachedSteps(set) {
 		commands = append(commands, s.Command)
 	}
 	for _, a := range set.Actions() {
@@ -62,7 +62,7 @@ func ruleSentences(set *rules.Set) []string {
 	for _, r := range set.Recipes() {
 		add(nil, r.Title, r.Summary)
 	}
-	for _, s := range ruleSteps(set) {
+	for _, s := range cachedSteps(set) {
 		add(s.Causes, s.Do, s.RunOn, s.Warning, s.Case, s.Write, s.Expect)
 	}
 	slices.Sort(texts)
