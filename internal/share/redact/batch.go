@@ -51,10 +51,19 @@ func (s *Stream) enqueue(line []byte, t batchLine, emit func([]byte)) {
 	if !t.verbatim {
 		text = s.advance(text, &t)
 	}
+	r.pending.reserve()
 	t.from = len(r.pending.text)
 	r.pending.text = append(r.pending.text, text...)
 	t.to = len(r.pending.text)
 	r.pending.stream, r.pending.emit, r.pending.lines = s, emit, append(r.pending.lines, t)
+}
+
+// reserve gives a large batch its full size at once. Growing it with append would allocate five times as much.
+func (b *batch) reserve() {
+	if len(b.text) >= minParallelBytes && cap(b.text) < maxBatchBytes {
+		b.text = slices.Grow(b.text, maxBatchBytes)
+		b.lines = slices.Grow(b.lines, maxBatchLines)
+	}
 }
 
 // Flush processes all queued lines and waits for their output to be delivered.
