@@ -10,6 +10,7 @@ import (
 var (
 	peekReaderPool = sync.Pool{New: func() any { return bufio.NewReaderSize(nil, 2*headBytes) }}
 	bufferPool     = sync.Pool{New: func() any { return new([]byte) }}
+	blockPool      = sync.Pool{New: func() any { return new(block) }}
 	scannerPool    = sync.Pool{New: func() any { return new(scannerSet) }}
 )
 
@@ -41,3 +42,8 @@ func putBuffer(b []byte) {
 		bufferPool.Put(&b)
 	}
 }
+
+// getBlock returns an empty block with pooled room for its marks and lines. Release it with putBlock.
+func getBlock() block { return *blockPool.Get().(*block) }
+
+func putBlock(b *block) { blockPool.Put(&block{marks: b.marks[:0], lines: b.lines[:0]}) }

@@ -23,13 +23,15 @@ import (
 // directory is searched recursively for files that look like logs; symlinks to directories are not followed. Each
 // unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
+	head := getBuffer(blockSize)
+	defer putBuffer(head)
 	x := &pathExpander{
 		workDir:      sync.OnceValues(os.Getwd),
 		stdin:        stdin,
 		limit:        lim.withDefaults(DefaultLimits()),
 		seen:         map[string]bool{},
 		resolvedDirs: map[string]string{},
-		head:         make([]byte, headBytes),
+		head:         head[:headBytes:headBytes],
 	}
 	if len(paths) > maxFiles {
 		return nil, []error{errTooManyFiles}

@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"hash/crc32"
+	"slices"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -46,6 +47,9 @@ func (f *fingerprinter) add(at timestamp, line []byte) {
 	}
 	if at.nsec == 0 {
 		f.wholeSeconds++
+	}
+	if len(f.samples) == cap(f.samples) { // append grows a large slice by only a quarter
+		f.samples = slices.Grow(f.samples, min(3*len(f.samples), maxFingerprintSamples-len(f.samples)))
 	}
 	f.samples = append(f.samples, f.end)
 	if len(f.samples) < maxFingerprintSamples {

@@ -42,7 +42,7 @@ func (a *recordAssembler) countJSON(format string, p []byte) {
 		a.countFormat(format)
 	case a.jsonFormatKnown():
 		a.countMajorityJSON(1)
-	case bytes.Contains(p, []byte(`"channel":"`)):
+	case hasChannelField(p):
 		a.slogCount++
 	default:
 		a.pfxlogCount++
@@ -84,4 +84,10 @@ func (a *recordAssembler) dominantFormat() (name, wrap string) {
 		}
 	}
 	return name, wrap
+}
+
+// hasChannelField searches for the end of the key first, because a search stops at each occurrence of its first byte
+// and JSON is full of quotes.
+func hasChannelField(record []byte) bool {
+	return bytes.Contains(record, []byte(`hannel":"`)) && bytes.Contains(record, []byte(`"channel":"`))
 }

@@ -32,9 +32,9 @@ const fatalSignals = `Killed|Aborted|Abort trap|Segmentation fault|Bus error|Ill
 
 // isShellReport reports whether p matches shellReport. It rejects most lines without running the pattern.
 func isShellReport(p []byte) bool {
-	word, rest, _ := bytes.Cut(bytes.TrimRight(p, "\t\r\n"), []byte(" "))
-	mayMatch := p[0] == '[' || bytes.HasPrefix(rest, []byte("line ")) ||
-		slices.Contains(shellWords, string(bytes.TrimSuffix(word, []byte(":"))))
+	word, rest, _ := bytes.Cut(p, []byte(" "))
+	startsWord := func(start string) bool { return p[0] == start[0] && bytes.HasPrefix(word, []byte(start)) }
+	mayMatch := p[0] == '[' || bytes.HasPrefix(rest, []byte("line ")) || slices.ContainsFunc(shellWords, startsWord)
 	return mayMatch && shellReport().Match(p)
 }
 

@@ -19,6 +19,8 @@ const readAheadBlocks = 4
 //
 // Blocks are processed in the order in which they were read, so the result does not depend on ahead.
 func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
+	l.current = getBlock()
+	defer putBlock(&l.current)
 	defer func() { putBuffer(l.buf) }()
 	if !ahead || l.prefill(ctx) { // an input of one block needs no second goroutine
 		l.onBlock = func() {
@@ -29,7 +31,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 	}
 	full, empty := make(chan block, readAheadBlocks), make(chan block, readAheadBlocks)
 	for range readAheadBlocks - 1 {
-		empty <- block{}
+		empty <- getBlock()
 	}
 	l.onBlock = func() {
 		if len(full) > 0 { // the caller is behind, so filter the block here
@@ -62,7 +64,9 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 	}
 	reader.Wait()
 	for len(empty) > 0 {
-		putBuffer((<-empty).buf)
+		b := <-empty
+		putBuffer(b.buf)
+		putBlock(&b)
 	}
 	return err
 }

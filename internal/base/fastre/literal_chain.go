@@ -64,6 +64,14 @@ func (c *literalChain) addRequired(re *syntax.Regexp) {
 		for _, sub := range re.Sub {
 			c.addRequired(sub)
 		}
+	case syntax.OpAlternate:
+		var link []needle
+		for _, branch := range requiredChains(re) {
+			link = append(link, branch.links[0]...)
+		}
+		if len(link) > 0 && len(link) <= maxAlternatives {
+			c.links = append(c.links, link)
+		}
 	}
 }
 

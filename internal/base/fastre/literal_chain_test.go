@@ -17,6 +17,7 @@ var chainPatterns = []string{
 // prefilteredPatterns need package regexp, but require literals that rule out most texts.
 var prefilteredPatterns = []string{
 	`dial \w+ \S+: (connect: )?i/o timeout|connection timed out`, `(?:write|create|open) (\S+): no space`, `^\{\w+ (\S+) \S+\}$`, `((?:tls|tcp|ws|wss):[^\s}]+)`, `(ab+c)+\nd`, `a(?s:.)*b`,
+	`\w (?:tcp \S+|timed\s+out|to .*:)`,
 }
 
 // notChains are left to package regexp.

@@ -53,7 +53,12 @@ func (s *splitter) addSession(p part) {
 func isCommandLine(line []byte) bool {
 	const maxPromptBytes = 100
 	at := bytes.Index(line, []byte("ziti"))
-	return at >= 0 && at < maxPromptBytes && !bytes.ContainsAny(line[:at], `"{`) && zitiCommand().Match(line)
+	if at < 0 || at >= maxPromptBytes || bytes.ContainsAny(line[:at], `"{`) {
+		return false
+	}
+	// Each line of a journal has the program's name, as in "ziti[812]:", and the pattern is slow.
+	hasArguments := containsAny(line[at:], []string{"ziti ", "ziti.exe "})
+	return hasArguments && zitiCommand().Match(line)
 }
 
 // startCommand notes a line that ends the output of one command, and may run others.

@@ -86,8 +86,8 @@ func (p pairing) isAt(offset time.Duration) bool { return (p.ahead - offset).Abs
 func (index dialIndex) pair(t *Traffic) []pairing {
 	own := dialIndex{}
 	own.add(t)
-	since := pairingStart(own, index)
-	var pairs []pairing
+	since, expected := pairingStart(own, index)
+	pairs := make([]pairing, 0, expected)
 	paired := map[[2]*Dial]bool{}
 	mostReliableFirst := func(a, b Subject) int { return cmp.Or(b.Weight-a.Weight, cmp.Compare(a.Key, b.Key)) }
 	for _, subject := range slices.SortedFunc(maps.Keys(own), mostReliableFirst) {
@@ -98,10 +98,13 @@ func (index dialIndex) pair(t *Traffic) []pairing {
 			for _, other := range index[subject] {
 				pair := [2]*Dial{d.Dial, other.Dial}
 				isCounterpart := other.in != t && d.Step != other.Step
-				if isCounterpart && !paired[pair] {
-					paired[pair] = true
-					pairs = append(pairs, pairing{other.in, d.At.Sub(other.At), subject.Weight})
+				if !isCounterpart || paired[pair] {
+					continue
 				}
+				if mayRecur := len(d.Subjects) > 1 && len(other.Subjects) > 1; mayRecur {
+					paired[pair] = true
+				}
+				pairs = append(pairs, pairing{other.in, d.At.Sub(other.At), subject.Weight})
 			}
 		}
 	}
@@ -109,8 +112,9 @@ func (index dialIndex) pair(t *Traffic) []pairing {
 }
 
 // pairingStart returns the time from which the dials in own can be paired with those in index without exceeding
-// maxPairsPerLog. The latest are preferred, because index has only the latest of the other logs.
-func pairingStart(own, index dialIndex) time.Time {
+// maxPairsPerLog, and about how many pairs that makes. The latest are preferred, because index has only the latest of
+// the other logs.
+func pairingStart(own, index dialIndex) (since time.Time, total int) {
 	type cost struct {
 		at    time.Time
 		pairs int
@@ -122,13 +126,12 @@ func pairingStart(own, index dialIndex) time.Time {
 		}
 	}
 	slices.SortFunc(costs, func(a, b cost) int { return b.at.Compare(a.at) })
-	total := 0
 	for _, c := range costs {
 		if total += c.pairs; total > maxPairsPerLog {
-			return c.at
+			return c.at, total
 		}
 	}
-	return time.Time{}
+	return time.Time{}, total
 }
 
 // bestOffset returns the clock offset on which the most weight of pairs agrees, within a second, and that weight. It
