@@ -14,7 +14,7 @@ import (
 )
 
 // BenchmarkRecorded runs zlog as a process on recordings of real controllers, extended to 40 MB. For comparison,
-// ripgrep counts the lines with the rules' texts, and jq and lnav list the warnings and errors.
+// ripgrep counts the lines with the rules' texts, and jq and lnav filter for warnings and errors.
 func BenchmarkRecorded(b *testing.B) {
 	bin, texts := buildZlog(b), writeLiterals(b, loadBuiltinRules(b))
 	commands := []struct {
