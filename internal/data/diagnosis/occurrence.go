@@ -31,10 +31,18 @@ func (d *Diagnosis) TitleOfAll() string { return cmp.Or(d.SharedTitle, d.Headlin
 
 // TitleOf returns the title of one occurrence of d, without its status. The headline describes only the reported one.
 func (d *Diagnosis) TitleOf(o *Occurrence) string {
-	if d.Headline != "" && (len(d.Occurrences) < 2 || o.From.Equal(d.From.Time) && !d.IsOnSchedule()) {
+	if d.Headline != "" && d.headlineDescribes(o) {
 		return d.Headline
 	}
 	return cmp.Or(o.Title, d.Title)
+}
+
+// headlineDescribes reports whether the headline of d is about o, rather than another occurrence or a whole schedule.
+func (d *Diagnosis) headlineDescribes(o *Occurrence) bool {
+	if len(d.Occurrences) < 2 {
+		return true
+	}
+	return o.From.Equal(d.From.Time) && !d.IsOnSchedule()
 }
 
 // EvidenceAt returns the first line of d's evidence that has a given time, or nil.

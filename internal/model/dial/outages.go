@@ -211,19 +211,32 @@ func (n *Network) areIndependent(a, b *serviceOutage) bool {
 			sameNetwork = sameNetwork || x.from == y.from || x.isAt(y)
 		}
 	}
-	switch {
-	case sameServer:
+	if sameServer {
 		return false
-	case a.AtBackend != b.AtBackend && (a.Down != "" || b.Down != "" || !textutil.Intersect(a.Nodes, b.Nodes)) &&
-		len(a.Nodes) > 0 && len(b.Nodes) > 0:
+	}
+	if a.AtBackend != b.AtBackend && a.isElsewhereThan(b) {
 		return true
-	case a.AtBackend && b.AtBackend && len(a.servers) > 0 && len(b.servers) > 0:
+	}
+	bothNameServers := len(a.servers) > 0 && len(b.servers) > 0
+	if a.AtBackend && b.AtBackend && bothNameServers {
 		// A server refuses connections itself, whereas a timeout may be due to the network that leads to both.
 		if a.refused || b.refused || !sameNetwork {
 			return true
 		}
 	}
-	return a.total && b.total && (n.workedDuring(a, b) || n.workedDuring(b, a))
+	if !a.total || !b.total {
+		return false // one cause can let some dials through, so a success proves nothing
+	}
+	return n.workedDuring(a, b) || n.workedDuring(b, a)
+}
+
+// isElsewhereThan reports whether two outages, of which only one is at a backend server, are known to have different
+// places: they share no node, or a node that is down accounts for one of them.
+func (o *serviceOutage) isElsewhereThan(other *serviceOutage) bool {
+	if len(o.Nodes) == 0 || len(other.Nodes) == 0 {
+		return false
+	}
+	return o.Down != "" || other.Down != "" || !textutil.Intersect(o.Nodes, other.Nodes)
 }
 
 // isOtherPhase reports whether o follows other, and a boundary between two phases of either service divides them.
@@ -237,7 +250,9 @@ func (o *serviceOutage) isOtherPhase(other *serviceOutage) bool {
 func (n *Network) workedDuring(o, other *serviceOutage) bool {
 	from, to := other.From.Add(staggered), other.Last.Add(-staggered)
 	return slices.ContainsFunc(n.Successes(o.Services[0], from, to), func(at time.Time) bool {
-		return at.After(from) && at.Before(to) && (at.Before(o.From) || at.After(o.Last))
+		duringOther := at.After(from) && at.Before(to)
+		outsideOwn := at.Before(o.From) || at.After(o.Last)
+		return duringOther && outsideOwn
 	})
 }
 

@@ -39,7 +39,9 @@ func ClockOf(r *diagnosis.Result) Clock {
 	for i := range r.Sources {
 		s := &r.Sources[i]
 		add(sourceSpan(r, s))
-		uptime = uptime && (s.Uptime || s.First.IsZero() || HasDate(s.First))
+		if isUndated := !s.First.IsZero() && !HasDate(s.First); isUndated && !s.Uptime {
+			uptime = false // a time without a date may be this source's time of day
+		}
 	}
 	for i := range r.Events {
 		add(r.Events[i].Time)
@@ -67,7 +69,9 @@ func (c Clock) At(t diagnosis.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	if uptime := t.Sub(time.Unix(0, 0)); uptime >= 0 && (uptime < time.Hour || c.uptime && !HasDate(t)) {
+	uptime := t.Sub(time.Unix(0, 0))
+	countsFromStart := uptime < time.Hour || (c.uptime && !HasDate(t))
+	if uptime >= 0 && countsFromStart {
 		return "+" + uptime.Truncate(time.Second).String()
 	}
 	at := t.UTC().Format(time.TimeOnly)
@@ -230,22 +234,14 @@ func untimedNote(found []*diagnosis.Diagnosis) []string {
 
 // When describes the status and time of d, such as "ongoing since 22 Nov 19:32:20".
 func (c Clock) When(d *diagnosis.Diagnosis) string {
+	if d.Status == diagnosis.Resolved {
+		return c.whenResolved(d)
+	}
 	start := startOf(d)
-	from := c.dateTime(start)
-	until := func(end diagnosis.Time) string { return c.period(start, end) }
+	from, period := c.dateTime(start), c.period(start, d.Last)
+	onlyAtStartup := from == "+0s" && period == from
 	switch {
-	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1 && (d.SharedTitle != "" || d.PlacesDiffer):
-		// The title is about one occurrence, so a count beside it would claim its error or its place for all.
-		return fmt.Sprintf("resolved · %s · one of %d occurrences, which differ", until(d.Until), len(d.Occurrences))
-	case d.Status == diagnosis.Resolved && len(d.Occurrences) > 1:
-		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
-	case d.Status == diagnosis.Resolved && startsUntimed(d) && until(d.Until) != from:
-		return "resolved · between " + strings.Replace(until(d.Until), " to ", " and ", 1)
-	case d.Status == diagnosis.Resolved && d.FromAtLeast:
-		return "resolved · since at least " + strings.Replace(until(d.Until), " to ", ", until ", 1)
-	case d.Status == diagnosis.Resolved:
-		return join(" · ", "resolved", until(d.Until))
-	case from == "+0s" && until(d.Last) == from && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
+	case onlyAtStartup && (d.Status != diagnosis.Ongoing || d.SeenOnce()):
 		return "seen at startup"
 	case d.SeenOnce() && startsUntimed(d):
 		return "seen once, after " + from
@@ -264,7 +260,26 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 	case d.Status == diagnosis.Ongoing:
 		return "ongoing since " + from
 	}
-	return "seen " + until(d.Last)
+	return "seen " + period
+}
+
+// whenResolved describes the time of a resolved finding, such as "resolved · 22 Nov 19:34:45 to 19:35:31".
+func (c Clock) whenResolved(d *diagnosis.Diagnosis) string {
+	start := startOf(d)
+	period, times := c.period(start, d.Until), len(d.Occurrences)
+	occurrencesDiffer := d.SharedTitle != "" || d.PlacesDiffer
+	switch {
+	case times > 1 && occurrencesDiffer:
+		// The title is about one occurrence, so a count beside it would claim its error or its place for all.
+		return fmt.Sprintf("resolved · %s · one of %d occurrences, which differ", period, times)
+	case times > 1:
+		return fmt.Sprintf("resolved · %d times, last %s", times, period)
+	case startsUntimed(d) && period != c.dateTime(start):
+		return "resolved · between " + strings.Replace(period, " to ", " and ", 1)
+	case d.FromAtLeast:
+		return "resolved · since at least " + strings.Replace(period, " to ", ", until ", 1)
+	}
+	return join(" · ", "resolved", period)
 }
 
 // requestedSpan returns the time span of the logs within --since and --until, and whether those flags clipped it.

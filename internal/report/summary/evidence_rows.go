@@ -48,16 +48,28 @@ var evidenceRows = []evidenceRow{
 	}},
 	// The host's "connect to wiki:8080 failed: connection refused", and not the router's "rejected by application".
 	{"says-why", func(l candidateLine) bool {
-		inHeadline := l.Signature == l.of.ID && strings.Contains(l.of.Error, l.Phrase)
+		if l.Phrase == "" {
+			return false
+		}
+		if l.Signature == l.of.ID && strings.Contains(l.of.Error, l.Phrase) {
+			return true // the headline names its error
+		}
 		isTraced := l.of.Dial != nil || l.of.HasInferredPlace()
-		return l.Phrase != "" && (inHeadline || isTraced && l.Key && l.isAtFault())
+		return isTraced && l.Key && l.isAtFault()
 	}},
 	// An exit without a shutdown message, or a line that was new just before the failures.
 	{silentRow, func(l candidateLine) bool { return l.Source == "" }},
 	// The diagnosis rests on the next four kinds. "peer ctrl2 has version v1.6.9" says who else is involved.
 	{"key-event", func(l candidateLine) bool {
-		isFirst := l.inTimeline && l.Time.Sub(l.of.First.Time) <= time.Second
-		return l.Key && (l.namesPeer || isFirst || l.inTimeline && l.severity.Rank() >= diagnosis.Warning.Rank())
+		if !l.Key {
+			return false
+		}
+		if l.namesPeer {
+			return true
+		}
+		isFirst := l.Time.Sub(l.of.First.Time) <= time.Second
+		isProblem := l.severity.Rank() >= diagnosis.Warning.Rank()
+		return l.inTimeline && (isFirst || isProblem)
 	}},
 	{"key-failure", func(l candidateLine) bool { return l.Key && l.severity.Rank() >= diagnosis.Warning.Rank() }},
 	{"traces-a-dial", func(l candidateLine) bool { return l.Key && l.of.Dial != nil }},

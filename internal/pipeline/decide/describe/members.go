@@ -136,9 +136,7 @@ func describeLosses(t *cluster.Trouble, logsBegin time.Time, past bool) string {
 	var clauses []string
 	for len(lost) > 0 {
 		first, n := lost[0], 1
-		for n < len(lost) && lost[n].State == first.State && lost[n].HasLog == first.HasLog &&
-			lost[n].CrashLoopAt(at) == nil && first.CrashLoopAt(at) == nil &&
-			lost[n].Since.Truncate(time.Second).Equal(first.Since.Truncate(time.Second)) {
+		for n < len(lost) && wereLostAlike(first, lost[n], at) {
 			n++
 		}
 		names := listNames(slices.Sorted(slices.Values(cluster.Names(lost[:n]))))
@@ -183,6 +181,17 @@ func joinClauses(clauses []string) string {
 		return clauses[0] + ", and " + clauses[1] + "."
 	}
 	return strings.Join(clauses, "; ") + "."
+}
+
+// wereLostAlike reports whether one sentence can tell the loss of two members, as of the time at.
+func wereLostAlike(a, b *cluster.Status, at time.Time) bool {
+	if a.State != b.State || a.HasLog != b.HasLog {
+		return false
+	}
+	if a.CrashLoopAt(at) != nil || b.CrashLoopAt(at) != nil {
+		return false // each loop has its own count
+	}
+	return a.Since.Truncate(time.Second).Equal(b.Since.Truncate(time.Second))
 }
 
 // describeShortfall counts the voters of a cluster that has too few.
