@@ -33,7 +33,7 @@ func (u *unwrapper) unwrapDockerEvent(line []byte, w *unwrappedLine) bool {
 		return false
 	}
 	i := bytes.LastIndex(details, []byte("name="))
-	isWholeKey := i >= 0 && (details[i-1] == ' ' || details[i-1] == '(') // not hostname=
+	isWholeKey := i > 0 && (details[i-1] == ' ' || details[i-1] == '(') // not hostname=
 	if !isWholeKey {
 		return false
 	}

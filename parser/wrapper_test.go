@@ -327,3 +327,10 @@ func TestClassify_DockerWrapperIsNoRecord(t *testing.T) {
 		t.Errorf("the wrapper was taken for a record in the format %q", s.format)
 	}
 }
+
+func TestUnwrap_DockerEventWithoutActionIsUnparsed(t *testing.T) {
+	_, source := readText(t, "2026-11-22T19:40:41.123456789Z container name=ctrl1)\n", Options{})
+	if source.Unparsed != 1 {
+		t.Errorf("%d unparsed lines, want 1", source.Unparsed)
+	}
+}
