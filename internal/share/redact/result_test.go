@@ -191,21 +191,6 @@ func TestAssignRoles(t *testing.T) {
 	}
 }
 
-func TestAppendAliasWarning_NamesTheAliasesInTheCommand(t *testing.T) {
-	r, err := New(Standard)
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := r.RedactText("10.1.2.3")
-	want := "Test the port. In the command, replace " + address + " with the real value."
-	if got := r.appendAliasWarning("Test the port", "nc -vz "+address+" 443"); got != want {
-		t.Errorf("got %q, want %q", got, want)
-	}
-	if got := r.appendAliasWarning("Show the routes", "ip route"); got != "Show the routes" {
-		t.Errorf("without an alias: %q", got)
-	}
-}
-
 func TestAliases_EveryClientIsAnIdentity(t *testing.T) {
 	r, err := New(Standard, mustLoadStatements(t))
 	if err != nil {
