@@ -29,12 +29,12 @@ func putPeekReader(b *bufio.Reader) {
 	peekReaderPool.Put(b)
 }
 
-// getBuffer returns a pooled buffer of at least n bytes. Release it with putBuffer.
-func getBuffer(n int) []byte {
-	if b := *bufferPool.Get().(*[]byte); len(b) >= n {
+// getBuffer returns a pooled buffer of at least blockSize bytes. Release it with putBuffer.
+func getBuffer() []byte {
+	if b := *bufferPool.Get().(*[]byte); len(b) >= blockSize {
 		return b
 	}
-	return make([]byte, n)
+	return make([]byte, blockSize)
 }
 
 func putBuffer(b []byte) {

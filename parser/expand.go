@@ -23,7 +23,7 @@ import (
 // directory is searched recursively for files that look like logs; symlinks to directories are not followed. Each
 // unusable path yields an error without affecting the others. More than maxFiles files are rejected altogether.
 func Expand(paths []string, stdin io.Reader, lim Limits) ([]*Source, []error) {
-	head := getBuffer(blockSize)
+	head := getBuffer()
 	defer putBuffer(head)
 	x := &pathExpander{
 		workDir:      sync.OnceValues(os.Getwd),

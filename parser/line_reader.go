@@ -67,7 +67,7 @@ const maxSpansPerBatch = 8 << 10
 
 // prefill reads the first block and reports whether the input ended within it.
 func (l *lineReader) prefill(ctx context.Context) bool {
-	l.buf = getBuffer(blockSize)
+	l.buf = getBuffer()
 	for l.prefillErr == nil && l.prefilled < len(l.buf) {
 		var n int
 		if l.prefillErr = ctx.Err(); l.prefillErr == nil {
@@ -82,7 +82,7 @@ func (l *lineReader) prefill(ctx context.Context) bool {
 // run reads to the end of the input. It returns the reader's or the context's error, but not io.EOF.
 func (l *lineReader) run(ctx context.Context) error {
 	if l.buf == nil {
-		l.buf = getBuffer(blockSize)
+		l.buf = getBuffer()
 	}
 	have := l.prefilled // bytes in buf
 	if have > 0 && bytes.IndexByte(l.buf[:have], '\n') >= 0 {

@@ -39,7 +39,7 @@ func (l *lineReader) readAll(ctx context.Context, ahead bool) error {
 		}
 		b := <-empty
 		if b.buf == nil {
-			b.buf = getBuffer(blockSize)
+			b.buf = getBuffer()
 		}
 		full <- l.current
 		l.buf, l.current = b.buf, b

@@ -23,7 +23,9 @@ func SARIF(w io.Writer, p Page) error {
 	r := p.Result
 	rules, results := []object{}, []object{}
 	index, hashCounts := map[string]int{}, map[string]int{}
-	s := sarifBuilder{folder: p.SourceDir, sources: map[string]*diagnosis.Source{}, aliasNote: summary.AliasNote(p.Result)}
+	s := sarifBuilder{
+		folder: p.SourceDir, sources: map[string]*diagnosis.Source{}, aliasNote: summary.AliasNote(p.Result),
+	}
 	for i := range r.Sources {
 		s.sources[r.Sources[i].Name] = &r.Sources[i]
 	}

@@ -137,7 +137,8 @@ func isSideIssue(r *diagnosis.Result, d *diagnosis.Diagnosis, l EvidenceLine, ro
 		return true
 	}
 	isBystander := len(d.Place) == 0 && !slices.Contains(d.Nodes, l.Node)
-	return isBystander && slices.ContainsFunc(rows, func(o EvidenceLine) bool { return o.Node == l.Node && o.isLabeled() })
+	isLabeledOnNode := func(o EvidenceLine) bool { return o.Node == l.Node && o.isLabeled() }
+	return isBystander && slices.ContainsFunc(rows, isLabeledOnNode)
 }
 
 // repeatsErrorOf reports whether l directly follows previous, and wraps the same error in other words.
