@@ -131,6 +131,11 @@ func TestExcerpt_OnlyAnExplanationRefutesTwoBootstraps(t *testing.T) {
 		{jsonLine("info", "entering follower state", "", 0), logNotFound + nameNotUnique, false},
 		{jsonLine("info", "entering follower state", "", 2), leadershipLost + nameNotUnique, true},
 		{jsonLine("warning", "failed to contact quorum of nodes, stepping down", "", 0), leadershipLost + nameNotUnique, false},
+		{logNotFound, jsonLine("error", "leadership lost", "", 240), true},
+		{
+			logNotFound + jsonLine("warning", "failed to contact quorum of nodes, stepping down", "", 239),
+			jsonLine("error", "leadership lost", "", 240), false,
+		},
 	} {
 		if got := findsTwoBootstraps(t, c.context+c.errors); got != c.want {
 			t.Errorf("diagnosed: %v, for\n%s%s", got, c.context, c.errors)
