@@ -55,3 +55,21 @@ func TestAliases_PaddedNumberIsARealName(t *testing.T) {
 		t.Errorf("router-1: %v, router-01: %v", r.isAlias("router-1"), r.isAlias("router-01"))
 	}
 }
+
+func TestConfig_PatternThatMatchesSomeCounters(t *testing.T) {
+	c, err := Load("own.yaml", []byte(`patterns: [{class: customer, regex: 'txId\W+(98\d{4})'}]`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := New(Standard, c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stream := r.RewoundStream("a")
+	for _, id := range []string{"111111", "222222", "333333", "987654"} {
+		stream.Learn([]byte(`{"level":"info","msg":"apply log \"txId\":` + id + ` done"}`))
+	}
+	if got := r.RedactText("got 987654 here"); got != "got customer-1 here" {
+		t.Errorf("got %s", got)
+	}
+}
