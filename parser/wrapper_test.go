@@ -334,3 +334,11 @@ func TestUnwrap_DockerEventWithoutActionIsUnparsed(t *testing.T) {
 		t.Errorf("%d unparsed lines, want 1", source.Unparsed)
 	}
 }
+
+func TestClassify_RecordWhoseFirstKeyIsLog(t *testing.T) {
+	var c classifier
+	line := `{"log":"app","level":"error","message":"no route","timestamp":"2026-11-22T19:32:01.475Z","version":"0.80.0"}`
+	if s := c.classify([]byte(line)); s.kind == kindUnknown {
+		t.Error("the record was taken for Docker's wrapper")
+	}
+}
