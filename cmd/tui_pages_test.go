@@ -56,12 +56,12 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 				t.Errorf("%s: the end of the first step is not on the first screen:\n%s", dir, got)
 			}
 		} else if last.Result.Diagnoses[0].ID == "two-bootstrapped-clusters-joined" {
-			// The errors that the operator saw take the place of the lanes.
-			if !regexp.MustCompile(`log not found|leadership lost|[━█]{15}`).MatchString(got) {
+			// The errors that the operator saw, or else the join, take the place of the lanes.
+			if !regexp.MustCompile(`log not found|leadership lost|ctrl1 adds ctrl2|[━█]{15}`).MatchString(got) {
 				t.Errorf("%s: neither the error nor a lane is on the first screen:\n%s", dir, got)
 			}
 		} else if len(last.Result.Timeline.Lanes) > 0 && last.Result.Timeline.To.Sub(last.Result.Timeline.From.Time) > time.Second &&
-			!regexp.MustCompile(`(?m)^ \S.{8,30} [│━≈█╳┅]{15}`).MatchString(got) {
+			!regexp.MustCompile(`(?m)^ \S.{8,30} +[│━≈█╳┅]{15}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)
 		}
 		if strings.Contains(got, "▌1. ") { // Enter would copy the step
