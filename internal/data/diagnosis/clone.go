@@ -33,7 +33,7 @@ func (r *Result) Clone() *Result {
 			copy(c.Dial.Path, d.Dial.Path)
 		}
 		for k, e := range d.Evidence {
-			c.Evidence[k].Message, c.Evidence[k].Total = e.Message, e.Total
+			c.Evidence[k].Message, c.Evidence[k].Total, c.Evidence[k].Recovery = e.Message, e.Total, e.Recovery
 		}
 		for k, e := range d.Clues {
 			c.Clues[k].Total = e.Total

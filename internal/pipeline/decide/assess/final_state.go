@@ -70,7 +70,7 @@ func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) {
 	d.Cause, d.Remediation = "The logs end too soon to show whether this is an outage.", []diagnosis.Step{}
 	d.Headline = "" // "too early to tell" is its only hedge
 	if reason := c.Scope.Rules.InnermostReason(lines[len(lines)-1].Text); reason != nil {
-		d.Summary, d.Quotation = reason.Meaning.Get(), "" // the title already says what failed
+		d.Summary, d.Quotation, d.Aside = reason.Meaning.Get(), "", "" // the title already says what failed
 	}
 	r.Inconclusive = append(r.Inconclusive, d)
 	settled := event.Later(lines[0].At.Add(health.DefaultLimit), c.Scope.History.End().Add(health.RetryGap))
