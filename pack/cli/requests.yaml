@@ -28,13 +28,16 @@ signatures:
     steps:
       - check: Check who issued the certificate.
         command: '@inspect-certificate {.host} {.port}'
-        expect: a public CA or your network's CA as the issuer. Any other suggests a proxy that intercepts TLS.
+        expect: a public CA or your network's CA as the issuer. Any other suggests a proxy.
         for: unknown-authority
       - case: it is a public CA
         repair: Log in with the system's bundle, such as `--ca /etc/ssl/certs/ca-certificates.crt`.
         for: unknown-authority
       - case: it is your own CA
         repair: Get the current CA file from the controller's administrator and log in with `--ca <file>`.
+        for: unknown-authority
+      - case: a proxy or another server responds
+        repair: Correct the address, or exempt it from TLS inspection.
         for: unknown-authority
       - check: Test the connection to the controller's port.
         command: '@test-port {.host} {.port}'

@@ -34,6 +34,9 @@ signatures:
       - cause: A root or intermediate CA has expired. This check ignores the dates of the device's own certificate.
         check: this or a preceding error contains `certificate has expired`.
         confirmed-by: [certificate has expired]
+      # The reason for this error is about a server's certificate, so its steps do not apply.
+      - cause: A third-party CA that is registered but disabled also counts as an unknown authority.
+        if: {text: [unknown authority]}
       - {id: certificate-expired, if: {text: [certificate has expired]}}
     steps:
       - repair: Renew the expired CA's certificate with the same key and subject.

@@ -300,7 +300,7 @@ diagnoses:
       {node} did not start because the common name of its certificate differed from its SPIFFE ID. It has since
       started.
     remedy:
-      - case: the common name is this controller's ID
+      - case: the cluster already knows this controller by the common name, or the SPIFFE ID is a mistake
         repair: Reissue the server certificate, with a SPIFFE ID that ends in that name.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA and all SANs, but not the wrong SPIFFE ID. Do not rename or remove the member.

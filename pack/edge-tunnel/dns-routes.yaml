@@ -295,7 +295,9 @@ signatures:
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
         for: not-writable
-      - prevent: Use systemd-resolved, so that the tunneler configures DNS without editing /etc/resolv.conf.
+      - prevent: >-
+          To have DNS configured automatically instead, make systemd-resolved the host's resolver, and restart the
+          tunneler.
         run-on: the client
         warning: running as root also works, but gives the tunneler full privileges on the host.
         for: resolved or not-writable

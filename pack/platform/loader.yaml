@@ -18,14 +18,9 @@ signatures:
         - {field: msg, regex: '(?:loading shared library|Library not loaded:) ([^\s:]+)'}
     meaning: The program or the SDK's native library needs {library|a library}, which the dynamic loader could not load.
     steps:
-      - check: >-
-          Find the package that provides {library|the missing library}. On Debian or Ubuntu, install `apt-file` and
-          run `sudo apt-file update` first; with RPM, use `dnf provides`.
-        command: apt-file search {library|the library}
-        expect: the package's name before the colon.
-        run-on: the affected host
-      - repair: Install that package. In a container, add it to the image.
-        command: sudo apt install {.library-package|its name}
+      - repair: >-
+          Install the system package that provides {library|the missing library}. In a container, add it to the image.
+          To find the package, give the library's name to `apt-file search` or `dnf provides`.
         run-on: the affected host
       - confirm: Start the program, and confirm that it stays up.
 

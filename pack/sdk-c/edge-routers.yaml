@@ -61,7 +61,7 @@ signatures:
         expect: a successful connection.
         run-on: the client
         for: [connect-fails, not loopback]
-      - case: the router is offline
+      - case: the router is offline and has not been replaced
         repair: Start the router.
         command: '@start ziti-router'
         run-on: '{router|the router''s host}'

@@ -28,9 +28,6 @@ signatures:
           The client had no valid API session. Older clients cannot get one if the auth policy already requires MFA.
         check: run `ziti edge list auth-policies`.
         if: {text: [UNAUTHORIZED]}
-      - cause: The client had no API session with which to send the request.
-        check: read the client's other messages at that time.
-        confirmed-by: [no api session token set]
     steps:
       - check: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j

@@ -329,13 +329,15 @@ signatures:
     steps:
       - check: Look up the hostname, from inside the container if the tunneler runs in one.
         command: getent hosts {host|the hostname}
-        expect: no address. If you get one, the name resolves again.
+        expect: no address. If you get one, DNS has recovered, so retry what failed.
         run-on: the hosting tunneler's host
       - case: the name is misspelled or outdated
         repair: Correct it in the service's host.v1 config, which this command shows.
         command: ziti edge list service configs {service} -j
       - case: the name is correct
-        repair: Give the hosting side a DNS server that knows it, or use an IP address in host.v1.
+        repair: >-
+          Give the hosting side a DNS server that knows it, or use an IP address in host.v1. A name that is internal to
+          Kubernetes or a container network resolves only through that network's DNS server.
       - confirm: Dial the service again, and confirm that it connects.
     samples:
       match:

@@ -9,17 +9,17 @@ recipes:
     steps:
       - do: Inspect the certificate of the control port.
         command: '@inspect-control-certificate {host|the hostname} {port|the port}'
-        expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
+        expect: a valid certificate has a future notAfter date, the right issuer and the dialed name among its SANs.
         run-on: '{at|the affected host}'
         if: {text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl'], not-text: [dialing link]}
       - do: Inspect the certificate of the link port.
         command: '@inspect-link-certificate {host|the hostname} {port|the port}'
-        expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
+        expect: a valid certificate has a future notAfter date, the right issuer and the dialed name among its SANs.
         run-on: '{at|the affected host}'
         if: {text: [dialing link]}
       - do: Inspect the certificate that the server presents.
         command: '@inspect-certificate {host|the hostname} {port|the port}'
-        expect: if it is valid, a future notAfter date, the right CA as issuer, and the dialed name among the SANs.
+        expect: a valid certificate has a future notAfter date, the right issuer and the dialed name among its SANs.
         run-on: '{at|the affected host}'
         if: {not-text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl', dialing link]}
 

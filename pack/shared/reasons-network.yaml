@@ -459,7 +459,7 @@ reasons:
     steps:
       - check: Check the hostname's spelling and look it up.
         command: '@resolve {.name}'
-        expect: no address. If you get one, the name resolves again.
+        expect: no address. If you get one, DNS has recovered, so retry what failed.
         run-on: '{.at|the affected host}'
         for: dns-fails
       - case: the name is misspelled or outdated

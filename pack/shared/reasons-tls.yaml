@@ -330,13 +330,13 @@ reasons:
       - case: a proxy or antivirus product issued it
         repair: Exempt the address from TLS inspection.
         for: tls-fails
-      - case: a controller's certificate has expired
+      - case: it has expired, and a controller's package, image or chart issued it
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {not-text: [dialing link, channel.c, edge router]}
         for: tls-fails
-      - case: a controller's certificate is missing the name, or you issued it yourself
+      - case: a controller's certificate is missing the name, or one that you issued has expired
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep its CA and its other SANs.

@@ -218,7 +218,7 @@ signatures:
         command: sudo modprobe iptable_mangle
         run-on: the host itself
         for: no-mangle-table
-      - repair: Start the tunneler.
+      - repair: Start the tunneler. If you ran it from a terminal, repeat that command instead.
         command: '@start ziti-router'
         run-on: the tunneler's host (paths are for a packaged router)
         for: any
