@@ -79,14 +79,9 @@ func withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagn
 	return withFix(steps, "Upgrade to "+bug.WithProduct(fix)+" or a later patch release.")
 }
 
-// withFix inserts an upgrade after the repair, and before the other ways to prevent the bug.
+// withFix inserts an upgrade after the repair and the workarounds, which are quicker to apply.
 func withFix(steps []diagnosis.Step, do string) []diagnosis.Step {
-	at := slices.IndexFunc(steps, func(st diagnosis.Step) bool {
-		return st.Purpose == diagnosis.ToPrevent && st.Case == ""
-	})
-	if at < 0 {
-		at = len(steps)
-	}
+	at := len(steps)
 	for at > 0 && steps[at-1].Purpose == diagnosis.ToInvestigate && steps[at-1].Case == "" {
 		at-- // no repair depends on it, and the cause is known
 	}

@@ -21,7 +21,7 @@ func TestTakeBugFix(t *testing.T) {
 	const old = "bug 0 version=v1.1.0"
 	check(t, []row{
 		{"the nearest fix follows the repair", fixed(old, having(look, repair)), "[Look. Repair. 1.2.0]"},
-		{"and precedes other prevention", fixed(old, having(repair, prevent)), "[Repair. 1.2.0 Prevent.]"},
+		{"and a workaround", fixed(old, having(repair, prevent)), "[Repair. Prevent. 1.2.0]"},
 		{"an unknown version gets every fix", fixed("bug 0"), "[1.2.0/2.0.1]"},
 		{"a step names the fix already", fixed(old, having(step{Do: "Install 1.2.0."})), "[1.2.0]"},
 		{"there is no fix", fixed("open-bug 0"), "[]"},

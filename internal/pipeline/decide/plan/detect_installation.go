@@ -15,7 +15,7 @@ import (
 // detectInstallations records in r how each node is installed.
 func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
 	a := newStepAdapter(whole.Rules, whole.Installations)
-	a.nodes = r.Nodes
+	a.nodes, a.runsV2 = r.Nodes, runsV2(r.Nodes, whole)
 	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
 	a.detectWindows(found)

@@ -28,7 +28,7 @@ func stamp(n float64) diagnosis.Time { return diagnosis.Time{Time: minute(n)} }
 var testRules = logtest.LoadRules(`
 attempts: [{name: connect, failure: cannot connect, success: [up], layer: control}, {name: enroll, failure: cannot enroll}]
 line-values: {read-only-commands: [ls], patterns: ['unit (?P<supervised>ziti-\w+)']}
-clues: {unknown-error: recipe-report}
+clues: {unknown-error: recipe-report, versions: {'>=2.0': ziti/v2}}
 installations:
   local: (?:the client)?
   targets:

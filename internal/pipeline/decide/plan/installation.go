@@ -17,6 +17,7 @@ type stepAdapter struct {
 	installations map[string]rules.DetectedInstallation // by node name
 	given         rules.GivenInstallations
 	nodes         []diagnosis.Node
+	runsV2        bool                       // the controllers and routers, as far as the logs show
 	crashed       []string                   // the cluster members that are down after a crash
 	recipes       map[string]*referredRecipe // cache for recipe
 }
@@ -67,6 +68,7 @@ func (d *draft) adaptToInstallations() {
 	for i := range d.Confirm {
 		c := &d.Confirm[i]
 		home, version := a.targetInstallation(c.Command, diagnosis.RunOn{}, d.Nodes)
+		version = a.agentVersion(c.Command, version)
 		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
 		if home.ID() == "" {
 			st = a.assumePackage(st, version)
@@ -95,6 +97,7 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 	for i := 0; i < len(all); i++ {
 		original, rest := all[i], dependentSteps(all[i:])
 		home, version := a.targetInstallation(commandsOnHost(original, all), original.RunOn, about)
+		version = a.agentVersion(original.Command, version)
 		if a.isLeftCrashed(original, all[:i]) {
 			original = home.ForCrashed(original)
 		}
