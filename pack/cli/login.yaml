@@ -218,14 +218,14 @@ signatures:
       - check: Retry without `-p` and type the password at the prompt.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
         expect: a successful login if the shell or a script was passing the wrong password.
-      - investigate: If that fails too, find the rejection reason in the controller's log.
+      - repair: >-
+          If `ZITI_PWD` has changed since the Docker quickstart first started, set it back and recreate the containers.
+        if: {platform: docker}
+      - investigate: If the login still fails, find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
         for: peer-error-unknown
-      - case: '`ZITI_PWD` has changed since the Docker quickstart first started'
-        repair: Set `ZITI_PWD` to the password of the first start, and recreate the containers.
-        if: {platform: docker}
       - case: the password is lost and another administrator can log in
         repair: Ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}

@@ -244,13 +244,10 @@ diagnoses:
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
         expect: no address if the name or DNS is at fault.
         run-on: '{dial.host|the hosting tunneler}'
-      - case: the name is not the server's real name
-        repair: >-
-          Correct `address` in the service's host config, or set one in place of `forwardAddress`. This command shows
-          the config.
-        command: ziti edge list service configs {dial.service|the service} -j
-      - case: it is right but does not resolve
-        repair: Restore its DNS record or, if no name resolves there, the resolver.
+      - case: the name is wrong
+        repair: Correct `address` in the service's host config, or set one in place of `forwardAddress`.
+      - case: it does not resolve
+        repair: Restore its DNS record or the resolver.
       - case: it resolves and dials still fail
         repair: Upgrade the tunneler or use the IP address in the host config.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
@@ -756,13 +753,21 @@ diagnoses:
         command: ziti edge list terminators 'service.name="{dial.service}"'
         expect: one row for each connected host.
         for: no-terminator
-      - case: the host that clients need is missing
-        repair: Start it.
-      - case: otherwise
-        repair: >-
-          Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or `bindUsingEdgeIdentity`
-          in the host config, or remove both.
+      - check: Compare the instance IDs in the service's configs.
+        command: ziti edge list service configs {dial.service|the service} -j
+        expect: >-
+          `dialOptions.identity` in the intercept config matches `listenOptions.identity` in the host config or, with
+          `bindUsingEdgeIdentity`, the name of a hosting identity.
+      - case: they differ
+        repair: Make them match, or remove both.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+      - case: otherwise
+        repair: Start the host that has the requested ID.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list terminators 'true limit none'

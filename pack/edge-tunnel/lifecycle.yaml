@@ -343,8 +343,19 @@ diagnoses:
       - case: the file is damaged and has a `.bak` copy or another backup
         repair: Restore that copy.
       - case: it is damaged and has no backup
-        recipe: recipe-enroll-identity
-        with: {host: '{node}'}
+        repair: Re-enroll the identity with the ziti CLI, which needs no running tunneler.
+        command: |-
+          ziti edge create enrollment ott {.identity} -o new.jwt &&
+          ziti edge enroll --jwt new.jwt --out new.json
+        risky: true
+      - case: it is damaged and has no backup
+        repair: Replace the damaged file with new.json, keeping a backup.
+        command: |-
+          sudo install --backup=numbered --owner=ziti --group=ziti --mode=600 \
+            new.json {wait.file|the path of the identity file}
+        run-on: '{node}'
+        warning: new.json holds the private key, so delete its other copies.
+        risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'

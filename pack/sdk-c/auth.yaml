@@ -140,6 +140,10 @@ signatures:
         for: ziti-context-disabled
       - repair: Back up the identity file, then restore its `.bak` copy if there is one, or enroll again.
         for: configuration-invalid
+      - check: Check that the identity exists and is enabled.
+        command: ziti edge list identities 'name="{.identity}"' -j
+        expect: one identity, with `disabled` false. Otherwise, skip to the repair.
+        for: not external-provider or controller-down or controller-unavailable
       - check: Check that the controller is reachable.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
@@ -150,10 +154,6 @@ signatures:
         expect: a rejection, for example of an expired or unknown certificate, or a request for MFA.
         run-on: the controller's host
         for: [not external-provider or controller-down or controller-unavailable, peer-error-unknown]
-      - check: Check that the identity exists and is enabled.
-        command: ziti edge list identities 'name="{.identity}"' -j
-        expect: one identity, with `disabled` false.
-        for: not external-provider or controller-down or controller-unavailable
       - case: the identity was disabled by mistake
         repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
         for: not external-provider or controller-down or controller-unavailable

@@ -403,21 +403,23 @@ signatures:
         expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
         for: no-router-policy or router-offline
       - case: the identity has no routers
-        repair: Create an edge router policy. To cover a group, use its `#attribute` instead of a name.
+        repair: >-
+          Create an edge router policy for each affected identity, including those that host the service. To cover a
+          group, use its `#attribute` instead of a name.
         command: |-
           ziti edge create edge-router-policy {.identity}-routers \
             --identity-roles @{.identity} --edge-router-roles @{.router|the name of an edge router}
         warning: every identity that the policy matches gains access to that router.
         risky: true
       - case: the service has none of the identity's routers
-        repair: Create a service edge router policy.
+        repair: Create a service edge router policy for each affected service.
         command: |-
           ziti edge create service-edge-router-policy {.service}-routers \
             --service-roles @{.service} --edge-router-roles @{.router|the name of an edge router}
         risky: true
-      - confirm: Confirm that the policies allow the connection.
-        command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: OKAY. Otherwise, add what it still reports as missing.
+      - confirm: Confirm that every identity that dials or hosts the service has a router.
+        command: ziti edge policy-advisor services {.service} -q
+        expect: OKAY in every row. Otherwise, repeat the repair for the identity in that row.
       - investigate: If it recurs, find out whether the identity or the service is missing a router.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         expect: a router count after each name. A 0 shows which one needs a router policy.

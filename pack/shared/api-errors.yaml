@@ -32,19 +32,21 @@ signatures:
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
-      - case: the identity no longer exists
-        repair: Enroll the client with a new one. For zrok, disable the environment and enable it again.
+      - case: the client is zrok
+        repair: Run `zrok disable`, then `zrok enable` with your account token. In 2.x, the command is `zrok2`.
         warning: disabling a zrok environment deletes its shares, including reserved ones.
+        risky: true
+      - case: the identity no longer exists
+        repair: Enroll the client with a new one.
         risky: true
       - case: it is disabled and should have access
         repair: Enable it in the console, or wait for its lockout to end.
       - case: the controller rejects its password or token
         repair: Correct that credential, or the auth policy that forbids it.
       - case: its certificate has expired or was replaced
-        repair: Create a new enrollment token for the client.
+        repair: Create a new enrollment token, and enroll the client with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - case: its certificate has expired or was replaced
-        recipe: recipe-use-identity-token
+        warning: keep the old identity file until the new one works; it may hold the only copy of the private key.
     samples:
       match: ['{"level":"error","msg":"startup: The authentication request failed","time":"2026-04-02T08:00:00.000Z"}']
 

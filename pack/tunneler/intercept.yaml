@@ -64,12 +64,11 @@ signatures:
     steps:
       - check: List the tunneler's intercept rules.
         command: sudo iptables -t mangle -S NF-INTERCEPT
-        expect: a TPROXY rule for each address. "No chain" means that something removed the chain.
+        expect: a TPROXY rule for each address. "No chain" means that it was removed, which a restart repairs.
         run-on: the tunneler's host
-      - case: the address is IPv6
-        repair: Use an IPv4 address in the service's intercept config.
-      - case: the chain exists but has no TPROXY rule
-        repair: Load the kernel module.
+      - repair: If the address is IPv6, use an IPv4 address in the service's intercept config.
+        if: {not-text: ['cidr: %s.%s.%s.%s/']}
+      - repair: If the chain exists but has no TPROXY rule, load the kernel module.
         command: sudo modprobe xt_TPROXY
         run-on: the tunneler's host
       - repair: Restart the tunneler to recreate the chain and its rules.

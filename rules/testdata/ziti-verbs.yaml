@@ -82,3 +82,4 @@ verbs:
   - {verb: "ziti version"}
   - {verb: "ziti", flags: [--version]}
   - {verb: "ziti ops db add-debug-admin", min: 3, max: 3}
+  - {verb: "ziti edge enroll", max: 1, flags: [--jwt, -j, --out, -o]}
