@@ -391,6 +391,9 @@ signatures:
     meaning: >-
       The controller checks its CA pools in turn and logs each miss as an error. Even a successful authentication logs
       one for a device with no intermediates, or two for a third-party CA certificate.
+    causes:
+      - cause: This pool does not contain the certificate's issuer.
+        if: {text: [unknown authority]}
 
   - id: login-cert-record-not-refreshed
     title: Controller could not update a certificate authenticator

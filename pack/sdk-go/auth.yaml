@@ -27,6 +27,7 @@ signatures:
     causes:
       - cause: The controller is unreachable, or its certificate is not trusted.
         check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
+        if: {not-text: [UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
           The identity was deleted, disabled or re-enrolled elsewhere, its certificate has expired, or its credentials
           are wrong or not allowed by its auth policy.
@@ -37,6 +38,7 @@ signatures:
       - cause: The cluster has no leader, or the controller is rate limiting authentication.
         check: run `ziti agent cluster list` on a controller.
         confirmed-by: [controller unavailable]
+        if: {not-text: [UNAUTHORIZED, INVALID_AUTH]}
       - cause: The client's clock is wrong.
         check: run `timedatectl`.
       - {id: invalid-auth, if: {text: [INVALID_AUTH, '401']}}
