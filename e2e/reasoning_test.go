@@ -289,7 +289,7 @@ func TestReasoning_StepsDoNotAskWhatIsAnswered(t *testing.T) {
 	back := goLine("08:40:00", "info", "accepted new router connection", "routerId", "rb")
 	for question, logs := range map[string][2]string{
 		"Look up the message": {rejected("the flux is low"), rejected("no space left on device")},
-		"has reconnected":     {lost, lost + back},
+		"rb reconnected":      {lost, lost + back},
 	} {
 		for i, log := range logs {
 			d := firstFinding(t, dialLogs{"ctrl1.log": log})
