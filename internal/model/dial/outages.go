@@ -189,7 +189,10 @@ func (c *Conclusions) outagesOf(service string, from, to time.Time) (all []*serv
 		o.AtBackend = 2*countDials(atBackend) > countDials(failed)
 		succeeded := index().selectDials(true, o.From.Add(staggered), o.Last.Add(-staggered))
 		o.total = 10*countDials(succeeded) <= countDials(failed)
-		if o.Last.Sub(o.From) >= minIncidentDuration || !cmp.Or(o.Opens, o.Closes).IsZero() || c.hasFact(service) {
+		// Before the backend server, a short first phase may be only one spell of an intermittent fault.
+		gaveWayAtBackend := o.AtBackend && !o.Closes.IsZero()
+		isPhase := !o.Opens.IsZero() || gaveWayAtBackend
+		if o.Last.Sub(o.From) >= minIncidentDuration || isPhase || c.hasFact(service) {
 			all = append(all, o)
 		}
 	}
