@@ -39,6 +39,15 @@ func LayOutCommand(command string) string {
 	return b.String()
 }
 
+// continuedLine matches a line break after which the shell reads on.
+var continuedLine = textutil.LazyRegexp(`(?: \\|(&&|\|))\n\s*`)
+
+// CommandOnOneLine joins the lines of a command, so that a sentence can quote it.
+func CommandOnOneLine(command string) string {
+	joined := continuedLine().ReplaceAllString(strings.TrimSpace(command), "$1 ")
+	return strings.ReplaceAll(joined, "\n", "; ")
+}
+
 // A chainLink is a simple command, and what separates it from the next.
 type chainLink struct{ call, separator string }
 

@@ -26,3 +26,10 @@ func TestLayOutCommand(t *testing.T) {
 		}
 	}
 }
+
+func TestCommandOnOneLine(t *testing.T) {
+	const command, want = "sudo \\\n  cat a |\n  wc &&\ndate\nls", "sudo cat a | wc && date; ls"
+	if got := CommandOnOneLine(command); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

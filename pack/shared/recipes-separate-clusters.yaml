@@ -41,14 +41,14 @@ recipes:
         expect: the backup's path. Do not continue without it.
         run-on: '{rest}'
         if: {known: rest}
-      - do: Log in to the management APIs of {keep|the first controller} and {node|the second}, and compare their data.
+      - do: Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their data.
         command: |-
           ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} -i {keep} &&
           ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} -i {node} &&
           zlog compare {keep} {node}
         expect: what only each controller has, except changed passwords. Do not continue after an error.
         if: {known: node.id}
-      - do: Log in to the management APIs of {keep|the first controller} and {node|the second}, and compare their data.
+      - do: Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their data.
         command: |-
           ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} -i first &&
           ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} -i second &&
@@ -59,7 +59,7 @@ recipes:
         if: {known: rest}
       - do: >-
           Weigh the differences. From before any join, the logs show {kept-writes|an unknown number of writes} on
-          {keep|the first controller}, and {lost-writes|an unknown number} on {node|the second}. One write can import a
+          {keep|the first controller}, and {lost-writes|an unknown number} on {node|the other controller}. One write can import a
           whole database.
         if: {known: [kept-writes, lost-writes]}
       - recipe: recipe-choose-data

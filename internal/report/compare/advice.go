@@ -7,6 +7,7 @@ import (
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/status"
+	"zlog/rules"
 )
 
 // advice names the proof that is lacking, and how to get it.
@@ -29,7 +30,7 @@ func (in *incident) advice() string {
 	case len(in.was.Confirm) > 0:
 		check := in.was.Confirm[0]
 		return fmt.Sprintf("No line shows a recovery. Run `%s`. If the problem persists, expect: %s",
-			check.Command, check.Expect)
+			rules.CommandOnOneLine(check.Command), check.Expect)
 	}
 	return "No line shows a recovery. Retry the operation that failed, then check again."
 }
