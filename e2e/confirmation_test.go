@@ -27,7 +27,7 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 	}{
 		"a host that logs dials": {firstFinding(t, rejected), "incoming connection in the log on ", false},
 		"only a client's log":    {first(rejected["client.log"]), "connecting to billing from ", false},
-		"an error of the CLI":    {first(fromCLI), "running the failed command again", false},
+		"an error of the CLI":    {first(fromCLI), "the command now succeeds", false},
 		"a slow crash loop":      {first("", "testdata/raft/slow-crash-loop"), "confirm the fix", true},
 		"a crash":                {first(crashed), "has stayed up", false},
 		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "port accepts connections", false},

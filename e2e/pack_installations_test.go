@@ -37,6 +37,7 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		{"compose", "@restore-owner ziti-router && @restart ziti-router", "docker compose restart ziti-router"},
 		{"windows", "@log-last ziti-edge-tunnel 50 | @search 'a | b'", `Get-Content "C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\service\ziti-tunneler.log*" -Tail 50 | Select-String -SimpleMatch 'a | b'`},
 		{"windows", "@restart ziti-router", ""},
+		{"windows", `ziti edge delete service "${MY_NAME:?}"`, "ziti edge delete service <name>"},
 		{"compose", "ziti agent stack > dump.txt", "docker compose exec ziti-router ziti agent stack > dump.txt"},
 		{"compose", "sudo systemctl edit ziti-router", ""},
 		{"kubernetes", "sudo systemctl restart ziti-router", `kubectl -n "${MY_NAMESPACE:?the namespace}" rollout restart deployment/ziti-router`},

@@ -187,6 +187,18 @@ func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 	}
 }
 
+func TestAnswer_PanicOnWindowsGetsNoSystemctl(t *testing.T) {
+	t.Parallel()
+	for signal, wantsSystemctl := range map[string]bool{"0xc0000005": false, "SIGSEGV: segmentation violation": true} {
+		trace := linesOf(builtInPack(t).Signature("defect-ziti-3961"))
+		trace = strings.Replace(trace, "\n", "\n[signal "+signal+" code=0x0 addr=0x8 pc=0x1000]\n", 1)
+		start := diagnoseJSON(t, trace).Diagnoses[0].Remediation[0]
+		if strings.Contains(start.Command, "systemctl") != wantsSystemctl {
+			t.Errorf("signal %s: the first command is %q", signal, start.Command)
+		}
+	}
+}
+
 func TestAnswer_ClaimsOnlyWhatItsLinesProve(t *testing.T) {
 	t.Parallel()
 	crash := strings.Replace(linesOf(builtInPack(t).Signature("defect-ziti-2064")), "channel.", "channel/vN.", 1)

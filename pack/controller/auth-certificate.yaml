@@ -265,7 +265,12 @@ signatures:
         warning: a large clock jump can invalidate API sessions on this host.
         for: clock-wrong
       - case: a third-party CA issued it
-        repair: Reissue it there. Enroll the new certificate unless the CA matches devices by external ID.
+        repair: >-
+          Reissue it there. If the CA matches devices by external ID, replace `id.cert` in the identity file. Otherwise,
+          create an enrollment, download its token from the console, and on the device run
+          `ziti edge enroll <token-file> --cert <cert> --key <key>`.
+        command: ziti edge create enrollment ottca {identityId} {.ca|the name of the CA}
+        risky: true
       - case: you can access the device
         repair: >-
           Re-enroll the identity with a new token. On `ENROLLMENT_EXISTS`, delete its unused enrollment first. The old

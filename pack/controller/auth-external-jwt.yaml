@@ -92,7 +92,10 @@ signatures:
         check: run `ziti edge list auth-policies`.
         after: [write-authentication-policy]
     steps:
-      - check: Compare a rejected token's issuer, audience, expiry and identity claim with the signer.
+      - check: Get a token for an affected user from the provider's token preview or the application, and decode it.
+        command: printf %s {.token|the JWT from the provider} | cut -d. -f2 | tr '_-' '/+' | base64 -d 2>/dev/null
+        expect: JSON with `iss`, `aud` and a future `exp`.
+      - check: Compare the token's issuer, audience and identity claim with the signer.
         command: ziti edge list ext-jwt-signers -j
         expect: the same `issuer` and `audience`, and a `claimsProperty` that the token has.
       - case: one differs

@@ -320,7 +320,14 @@ signatures:
       An edge router's hello message lists ports without a protocol, so the controller panics whenever that router
       connects.
     steps:
-      - prevent: >-
-          Upgrade the controller to 0.27.0 or later. Until then, stop the router whose version differs from the
-          controller's.
+      - repair: >-
+          Stop the router. To find it, compare each router's version with the controller's, beginning with the one that
+          was last added or upgraded.
+        command: '@stop ziti-router'
+        run-on: the mismatched router's host
         warning: stopping drops all connections through this router.
+      - repair: Start the controller if it is still down.
+        command: '@start ziti-controller'
+        run-on: "{.at|the controller's host}"
+        for: stopped
+      - prevent: Upgrade the controller to 0.27.0 or later, then start the router again.

@@ -209,8 +209,8 @@ signatures:
       - repair: Restart the router if it has not restarted automatically.
         command: '@start ziti-router'
         run-on: "{.at|the router's host}"
+        warning: do not weaken the posture check to avoid the panic; that admits unchecked devices.
         for: stopped
-      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-3961-2
     same-as: defect-ziti-3961
@@ -236,8 +236,8 @@ signatures:
       - repair: Restart the router if it has not restarted automatically.
         command: '@start ziti-router'
         run-on: "{.at|the router's host}"
+        warning: do not weaken the posture check to avoid the panic; that admits unchecked devices.
         for: stopped
-      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-3277
     title: Client's channel to the router hangs when a connection closes

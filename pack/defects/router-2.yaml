@@ -89,8 +89,8 @@ signatures:
       - repair: Restart the router if it has not restarted automatically.
         command: '@start ziti-router'
         run-on: "{.at|the router's host}"
+        warning: do not weaken the posture check to avoid the panic; that admits unchecked devices.
         for: stopped
-      - prevent: Keep the posture check as it is; do not weaken it to avoid the panic.
 
   - id: defect-ziti-4260-2
     same-as: defect-ziti-4260

@@ -77,7 +77,12 @@ diagnoses:
       - check: Check that the router is enrolled and running. Its log shows why it cannot reach the controller.
         command: '@status ziti-router; @log-last ziti-router 50'
         run-on: each router's host
-      - repair: Start the router if it is stopped.
+      - case: the router was never enrolled
+        repair: Run the openziti-router package's setup script with the enrollment token, and start the router.
+        command: sudo /opt/openziti/etc/router/bootstrap.bash && sudo systemctl enable --now ziti-router
+        run-on: each router's host
+      - case: the router is stopped
+        repair: Start it.
         command: '@start ziti-router'
         run-on: each router's host
       - confirm: Confirm that the routers are online.

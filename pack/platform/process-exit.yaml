@@ -322,11 +322,12 @@ diagnoses:
         expect: '`active (running)`. Otherwise, run `sudo systemctl start <unit>`.'
         run-on: '{node}'
         for: [not zrok, stopped]
-      - investigate: >-
-          Search {end.tracker|the program's issue tracker} for the panic message and the function
-          {end.crash.called|at the top of the stack trace}. If there is no match, open an issue with the full stack trace and version.
-      - prevent: If the panic recurs, upgrade to the version with the fix, or else to the latest version.
+      - prevent: If the panic recurs, upgrade to the latest version, and repeat what failed.
         warning: do not delete or replace data to make it start. Data is rarely the cause.
+      - prevent: >-
+          If the latest version panics too, search {end.tracker|the program's issue tracker} for the panic message and
+          the function {end.crash.called|at the top of the stack trace}. If there is no match, open an issue with the
+          full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'
         expect: '`status=2/INVALIDARGUMENT` at the time of the panic'

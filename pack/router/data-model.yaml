@@ -349,8 +349,10 @@ signatures:
       - cause: A particular posture response from a client triggers a bug.
         check: read the logged stack trace.
     steps:
-      - investigate: >-
-          Find out why the client has not reported its MAC address or domain. It may be outdated or lack permission.
+      - repair: >-
+          Upgrade and restart the denied client, so that it sends its posture data again. An SDK application may have
+          to supply the MAC address or domain through the SDK's posture callbacks.
+        warning: restarting drops the client's connections.
         for: mac-check
       - prevent: >-
           To stop the stack traces, upgrade the router to 2.0.5 or 2.1.0 (openziti/ziti#4318). The denial is correct.

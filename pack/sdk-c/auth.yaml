@@ -31,7 +31,7 @@ signatures:
         cause: The identity provider's token matches no signer or identity.
         if: {text: [ext-jwt]}
     steps:
-      - investigate: Find the reason in the controller's log at the time of the failure.
+      - investigate: Repeat the attempt, then find the reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         run-on: the controller's host
         for: peer-error-unknown
@@ -149,7 +149,7 @@ signatures:
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: [not external-provider or controller-answered, connect-fails]
-      - investigate: Find the reason in the controller's log at the time of the failure.
+      - investigate: Repeat the attempt, then find the reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         expect: a rejection, for example of an expired or unknown certificate, or a request for MFA.
         run-on: the controller's host

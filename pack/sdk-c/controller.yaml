@@ -34,7 +34,7 @@ signatures:
       - cause: An established connection failed while the request was in progress.
         check: no TLS handshake error precedes the message.
     steps:
-      - check: Check the issuer and dates of the certificate served at the controller's address.
+      - check: Check the issuer and dates of the certificate served at the controller's address. A browser shows them too.
         command: '@inspect-certificate {.host} {.port}'
         expect: your network's CA as the issuer, and a future notAfter date.
         run-on: the client

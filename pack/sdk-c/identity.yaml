@@ -463,7 +463,9 @@ signatures:
         cause: The key store cannot hold the key, a known problem on some Windows hosts (openziti/desktop-edge-win#852).
         if: {text: ['unsupported EC key size[2048]', 'The parameter is incorrect']}
     steps:
-      - repair: Add the identity without the key store. Desktop Edge 2.7.1.7 and later do not use it for new identities.
+      - repair: >-
+          Upgrade Desktop Edge to 2.7.1.7 or later, and add the identity again. These versions enroll without the key
+          store.
         warning: the private key is then stored in the identity file, and anyone who copies it can use the identity.
         for: windows-key-store
       - repair: Fix the application's `enroll_key_cb` so that it returns a private key, and enroll again.

@@ -147,7 +147,7 @@ signatures:
       - cause: The service or the zrok share was deleted, or the identity lost its access to it.
         confirmed-by: [service with id]
     steps:
-      - check: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` in 1.x).
+      - check: Check whether the service still exists. For a zrok share, run `zrok2 overview` (`zrok overview` before 2.0).
         command: ziti edge list services 'name="{.service}"'
         expect: one row. A different ID from the logged one means that the service was recreated.
       - case: it was deleted

@@ -24,7 +24,7 @@ signatures:
       - cause: The certificate, token or password is invalid or expired, or the auth policy does not allow it.
         check: the controller's log gives the reason.
     steps:
-      - investigate: Find the reason in the controller's log at the time of the failure.
+      - investigate: Repeat the attempt, then find the reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
         expect: an authentication error that names the identity, certificate or token.
         run-on: the controller's host

@@ -54,10 +54,12 @@ installations:
     - id: windows
       desktop: true
       # "No such host is known" is Winsock's wording. Other nodes may relay it, so match only the tunneler's own line.
-      pattern: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\]: getaddrinfo\([^)]*\) failed: No such host is known'
+      # Go prints a Windows exception as signal 0xc0000005, and libuv's errors on Windows are numbered from -4095.
+      pattern: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\]: getaddrinfo\([^)]*\) failed: No such host is known|\[signal 0xc0000\w{3} code=|request(?:\[[^\]]*\])? failed: -40(?:39|7[3789])\('
       run-on: in PowerShell as administrator
       powershell: true
-      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$[{(]|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top) |\b(?:dmesg|uptime|resolvectl|firewall-cmd)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
+      # Only the commands of ziti, zrok and zlog may have variables, as arguments. PowerShell rejects an unquoted <name>.
+      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$\(|(?s:^[^z].*|[^"]|\S")\$\{|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top) |\b(?:dmesg|uptime|resolvectl|firewall-cmd)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
 
     - id: macos
       desktop: true

@@ -350,9 +350,11 @@ reasons:
         for: tls-fails
         risky: true
       - case: it is valid
-        repair: >-
-          Check the client's clock, and whether its own certificate has expired. If both are fine and the client does
-          not recover, restart it. The server's log has the reason for a rejection.
+        check: >-
+          Check the client's clock, and whether its own certificate has expired. The server's log has the reason for a
+          rejection.
+        for: tls-fails
+      - repair: If the server is reachable and the client does not recover, restart the client.
         warning: restarting drops the connections of all of its identities.
         for: tls-fails
 

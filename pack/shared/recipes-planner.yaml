@@ -12,7 +12,7 @@ recipes:
         if: {known: cluster}
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
         if: {known: files}
-      - confirm: Confirm the fix by running the failed command again.
+      - confirm: Confirm that the command now succeeds, with any correction from above.
         if: {known: by-command}
       - confirm: Confirm after a few minutes that the process has stayed up.
         command: '@status {unit}'

@@ -18,7 +18,7 @@ signatures:
       - cause: The account belongs to a different zrok instance.
         check: look at the API endpoint in the error.
     steps:
-      - repair: If the instance is self-hosted, set the API endpoint first (`zrok config set` in 1.x).
+      - repair: If the instance is self-hosted, set the API endpoint first (`zrok config set` before 2.0).
         command: zrok2 config set apiEndpoint https://{.api|the hostname of the API endpoint}
         run-on: the zrok host
       - check: In the zrok web console, copy the account token, and check whether the environment limit is reached.
@@ -105,7 +105,7 @@ signatures:
         run-on: the zrok host
         for: not does-not-match
       - case: the endpoint is not your instance's
-        repair: Correct it with `zrok2 config set apiEndpoint <url>` (`zrok` in 1.x).
+        repair: Correct it with `zrok2 config set apiEndpoint <url>` (`zrok` before 2.0).
         for: not does-not-match
       - case: the API responds from another network
         repair: Allow its hostname in this network's firewall, proxy or antivirus software.
@@ -129,7 +129,7 @@ signatures:
       - cause: The agent was not started, or runs as a different user.
         check: run `ps -ef | grep 'zrok2* agent'`.
     steps:
-      - repair: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` in 1.x).
+      - repair: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` before 2.0).
         command: zrok2 agent start
         run-on: the zrok host
 
@@ -278,7 +278,7 @@ signatures:
         command: ls -d ~/.zrok2 ~/.zrok
         expect: neither exists. If you enabled zrok as another user or with another major version, use that one instead.
         run-on: the zrok host, as the user who runs zrok
-      - repair: Enable zrok as that user, with the account token from the web console (`zrok enable <token>` in 1.x).
+      - repair: Enable zrok as that user, with the account token from the web console (`zrok enable <token>` before 2.0).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
 
@@ -334,11 +334,11 @@ signatures:
     steps:
       - repair: If you set `--unique-name`, use 4 to 32 lowercase letters and digits, with no profanity.
         for: instance-older
-      - check: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
+      - check: Check the client version (`zrok version` before 2.0), and use one that matches the instance.
         command: zrok2 version
         run-on: the zrok host
         for: instance-older
-      - repair: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
+      - repair: Ask the share's owner to grant your account access (`zrok modify share` before 2.0).
         command: zrok2 modify share {.share|the share token} --add-access-grant {.your-email|your email address}
         run-on: the share owner's host
         for: access-unauthorized
@@ -347,7 +347,7 @@ signatures:
         for: name-conflict
       - check: Confirm the share token with the share's owner, and that the share is still running.
         for: access-not-found
-      - check: Check that this environment is still listed (use `zrok` for `zrok2` in 1.x).
+      - check: Check that this environment is still listed (use `zrok` for `zrok2` before 2.0).
         command: zrok2 overview
         expect: this host among the environments. Another 401 means that the account token is no longer valid.
         run-on: the zrok host
@@ -370,7 +370,7 @@ signatures:
         repair: Delete unused shares in the web console.
         for: unauthorized
         risky: true
-      - check: Check the API endpoint, the environment and its shares (use `zrok` in 1.x).
+      - check: Check the API endpoint, the environment and its shares (use `zrok` before 2.0).
         command: zrok2 status; zrok2 overview
         run-on: the zrok host
         for: not unauthorized
@@ -687,7 +687,7 @@ signatures:
       - cause: For an access, the share that it connects to was deleted.
         check: run `zrok2 agent status`.
     steps:
-      - check: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
+      - check: Wait a few minutes, then check whether the share is back (`zrok agent status` before 2.0).
         command: zrok2 agent status
         run-on: the zrok host
       - repair: >-

@@ -10,7 +10,7 @@ diagnoses:
     severity: error
     summary: The zrok controller refused to create an environment, so the next command found none.
     remedy:
-      - check: Check that the API endpoint is the account's instance (`zrok status` in 1.x).
+      - check: Check that the API endpoint is the account's instance (`zrok status` before 2.0).
         command: zrok2 status
         expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
         run-on: the zrok host
@@ -18,7 +18,7 @@ diagnoses:
       - repair: If the limit is reached, delete unused environments.
         warning: deleting an environment removes all of its shares.
         risky: true
-      - repair: Enable zrok with that token (`zrok enable <token>` in 1.x).
+      - repair: Enable zrok with that token (`zrok enable <token>` before 2.0).
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
       - confirm: Confirm that the environment is enabled.

@@ -443,7 +443,7 @@ signatures:
     steps:
       - repair: >-
           Repeat your command with `share private` instead of `share public`. Users open the share with `zrok2 access
-          private` (`zrok` in 1.x).
+          private` (`zrok` before 2.0).
         run-on: the zrok host
         for: mode-tcp-tunnel
       - repair: Remove `--backend-mode`; the existing share already has one.
@@ -530,7 +530,7 @@ signatures:
         for: agent-not-enrolled
       - repair: Keep the existing enrollment, or run `zrok2 agent unenroll` before enrolling again.
         for: agent-already-enrolled
-      - repair: Repeat the command with a token from `zrok2 agent status` (`zrok` in 1.x).
+      - repair: Repeat the command with a token from `zrok2 agent status` (`zrok` before 2.0).
         for: unknown-token
       - check: Check whether the agent is running.
         command: zrok2 agent status
@@ -538,7 +538,7 @@ signatures:
         for: not about-enrollment
       - repair: Restart the agent with the same zrok version as this command.
         for: agent-reported-version
-      - repair: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` in 1.x).
+      - repair: If no agent is running, remove the stale `~/.zrok2/agent.socket` (`~/.zrok` before 2.0).
         for: address-already-in
       - repair: If the agent is not running, start it.
         command: zrok2 agent start

@@ -185,6 +185,11 @@ func TestAlone_Doubt(t *testing.T) {
 		d := doubt(log)
 		return show(d.Cause, instructions(d.Remediation[:min(1, len(d.Remediation))]))
 	}
+	premise := doubt("notice 0", func(c *finding.Linked) {
+		sig := *c.Signature
+		sig.HarmlessNote = "Once is harmless."
+		c.Signature, c.Rule = &sig, testRules().Diagnosis("plain")
+	})
 	const open, retried = "A longer log would show whether this persisted.", " (a retry succeeded)"
 	check(t, []row{
 		{"a notice has its own steps", text("notice 0"), "Fix."},
@@ -198,7 +203,8 @@ func TestAlone_Doubt(t *testing.T) {
 		{"it then needs no longer log", text("caused 0; up 1 | connected"), ""},
 		{"at another address", doubt("failed 0 address=a:1; up 1 | b:1").Cause, open},
 		{"earlier, or on another node", doubt("failed 1; up 0; up@c2 2").Cause, open},
-		{"a premise of a fault", doubt("notice 0", func(c *finding.Linked) { c.Rule = testRules().Diagnosis("plain") }).Cause, `It can also be a symptom of "Fault" (plain). ` + open},
+		{"a premise of a fault", premise.Cause, `This can be a symptom of "Fault" (plain).`},
+		{"is not called harmless", strings.Contains(premise.Headline, "harmless"), false},
 	})
 }
 

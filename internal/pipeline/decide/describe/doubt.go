@@ -14,7 +14,7 @@ import (
 
 const needsLongerLog = "A longer log would show whether this persisted."
 
-// describeDoubt says what the lines of an excerpt mean, and when they are harmless.
+// describeDoubt says what the lines of an excerpt mean, and which fault they suggest or else when they are harmless.
 func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	last := c.LastLine()
 	value := loggedValues(c.Scope, c.Signature, last)
@@ -28,9 +28,6 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 			d.Alternatives = append(d.Alternatives, diagnosis.AlternativeCause{Cause: cause.Cause, Check: cause.Check})
 		}
 	}
-	if c.Rule != nil {
-		d.Cause += ` It can also be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
-	}
 	set := c.Scope.Rules
 	isAttempt := set.RetrySettings(c.Signature) != nil || c.Signature.Operation != ""
 	isNotice := c.Rule == nil && !isAttempt && set.InnermostReason(last.Text) == nil
@@ -42,6 +39,9 @@ func describeDoubt(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Li
 	case succeededLater(c):
 		advice.Retried = true
 		d.Headline = textutil.PastTense(d.Title) + " (a retry succeeded)"
+		return
+	case c.Rule != nil:
+		d.Cause = `This can be a symptom of "` + c.Rule.Title + `" (` + c.Rule.ID + ")."
 		return
 	case !isNotice:
 		d.Cause = strings.TrimSpace(d.Cause + " " + needsLongerLog)

@@ -16,6 +16,7 @@ import (
 func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *finding.Scope) *stepAdapter {
 	a := newStepAdapter(whole.Rules, whole.Installations)
 	a.nodes, a.runsV2 = r.Nodes, runsV2(r.Nodes, whole)
+	a.panicKinds = panicKinds(found)
 	a.detectFromWrappers(whole.History)
 	a.detectFromMessages(found, whole.History)
 	a.detectWindows(found)
@@ -38,6 +39,17 @@ func detectInstallations(found []*finding.Linked, r *diagnosis.Result, whole *fi
 		n.Installation, n.CustomUnit = a.installations[n.Name].ID(), a.installations[n.Name].CustomUnit()
 	}
 	return a
+}
+
+// panicKinds returns the component of each node with a known stack trace. Unlike an error, a trace is never relayed.
+func panicKinds(found []*finding.Linked) map[string]diagnosis.Kind {
+	kinds := map[string]diagnosis.Kind{}
+	for _, c := range found {
+		if c.Kind == finding.Signature && len(c.Signature.Frames) > 0 {
+			kinds[c.LastLine().Node] = diagnosis.Kind(c.Signature.Program)
+		}
+	}
+	return kinds
 }
 
 // markClustered records which nodes have logged Raft messages.

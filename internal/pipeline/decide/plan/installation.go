@@ -17,6 +17,7 @@ type stepAdapter struct {
 	installations map[string]rules.DetectedInstallation // by node name
 	given         rules.GivenInstallations
 	nodes         []diagnosis.Node
+	panicKinds    map[string]diagnosis.Kind  // by node name, the component that its stack trace shows
 	runsV2        bool                       // the controllers and routers, as far as the logs show
 	crashed       []string                   // the cluster members that are down after a crash
 	recipes       map[string]*referredRecipe // cache for recipe
@@ -186,7 +187,7 @@ func (a *stepAdapter) targetInstallation(
 			same = append(same, n)
 		}
 		runsTunneler := isBuiltInTunneler && n.Kind == diagnosis.Router
-		kindMatches := n.Kind == kind || kind == "" || runsTunneler
+		kindMatches := n.Kind == kind || a.panicKinds[n.Name] == kind || kind == "" || runsTunneler
 		if one && kindMatches && slices.Contains(about, n.Name) {
 			meant = append(meant, n)
 		}
