@@ -47,11 +47,11 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 		}
 		words = append(words, fill.ShellQuote(path))
 	}
-	if all := oneWordFor(paths); all != "" {
+	given.After = afterFlags(paths, words)
+	if all := oneWordFor(paths); all != "" && len(paths) > maxListedPaths {
 		words = []string{all}
 	}
 	given.paths = strings.Join(words, " ")
-	given.After = afterFlags(words)
 	addFlag := func(name string, values ...string) {
 		for _, value := range values {
 			if value != "" {
@@ -72,14 +72,17 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 	return given
 }
 
-// afterFlags gives each path, which is a shell word, to --after. A pattern is left for zlog to expand, because the
-// flag would take only the first match.
-func afterFlags(paths []string) string {
-	flags := "--after " + strings.Join(paths, " --after ")
-	if dir, isPattern := strings.CutSuffix(flags, "*.log"); isPattern {
-		return dir + `"*.log"`
+// afterFlags gives the paths to --after, as one directory or pattern if possible, and otherwise as their shell words.
+// A pattern is quoted for zlog to expand, because the flag would take only the first match.
+func afterFlags(paths, words []string) string {
+	all := oneWordFor(paths)
+	if pattern := "*" + filepath.Ext(paths[0]); strings.HasSuffix(all, pattern) {
+		all = fill.ShellQuote(filepath.Join(filepath.Dir(paths[0]), pattern))
 	}
-	return flags
+	if all != "" {
+		return "--after " + all
+	}
+	return "--after " + strings.Join(words, " --after ")
 }
 
 // maxListedPaths is how many paths a suggested command lists even if one word would do.
@@ -87,7 +90,7 @@ const maxListedPaths = 3
 
 // oneWordFor returns the directory or the pattern that stands for exactly these paths, as a shell word, or "".
 func oneWordFor(paths []string) string {
-	if len(paths) <= maxListedPaths {
+	if len(paths) <= 1 {
 		return ""
 	}
 	var cleaned []string
@@ -108,8 +111,10 @@ func oneWordFor(paths []string) string {
 		return ""
 	case absolute != working && selects("*"):
 		return word
-	case extension == ".log" && runtime.GOOS != "windows" && selects("*.log"): // PowerShell expands no pattern
-		return word + "*.log"
+	case runtime.GOOS == "windows": // PowerShell expands no pattern
+		return ""
+	case slices.Contains([]string{".log", ".txt", ".gz"}, extension) && selects("*"+extension):
+		return word + "*" + extension
 	}
 	return ""
 }

@@ -23,10 +23,10 @@ func TestGivenInput_StepsNameIt(t *testing.T) {
 	first := filepath.Join(dir, "ctrl1.log")
 	second := filepath.Join(dir, "ctrl2.log")
 	for want, args := range map[string][]string{
-		"'" + dir + "'":                            {dir},
-		"'" + dir + "' --zone UTC":                 {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
-		"'" + first + "' --after '" + second + "'": {first, second},
-		"<logs>": {savedDemo(t, "it's $HOME")},
+		"'" + dir + "'":            {dir},
+		"'" + dir + "' --zone UTC": {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
+		"'" + dir + "/'":           {first, second},
+		"<logs>":                   {savedDemo(t, "it's $HOME")},
 	} {
 		if out, _, _ := zlog(t, "", args...); !strings.Contains(out, "zlog new-logs/ --after "+want+"\n") {
 			t.Errorf("%q: no step reads %s:\n%s", args, want, out)
@@ -80,6 +80,21 @@ func TestGivenInput_ManyPathsAreOneWord(t *testing.T) {
 	for _, c := range []struct{ added, want string }{{"a.log", dir + "/"}, {"notes.txt", dir + "/*.log"}, {"e.log", ""}} {
 		create(c.added)
 		if got := oneWordFor(paths); got != c.want {
+			t.Errorf("with %s: got %q, want %q", c.added, got, c.want)
+		}
+	}
+}
+
+func TestGivenInput_AfterSelectsExactlyThePaths(t *testing.T) {
+	t.Parallel()
+	dir := savedDemo(t, "logs")
+	paths := []string{filepath.Join(dir, "ctrl1.log"), filepath.Join(dir, "ctrl2.log")}
+	for _, c := range []struct{ added, want string }{
+		{"notes.txt", "--after '" + dir + "/*.log'"},
+		{"other.log", "--after " + paths[0] + " --after " + paths[1]},
+	} {
+		must(t, os.WriteFile(filepath.Join(dir, c.added), nil, 0o600))
+		if got := afterFlags(paths, paths); got != c.want {
 			t.Errorf("with %s: got %q, want %q", c.added, got, c.want)
 		}
 	}

@@ -30,7 +30,7 @@ func TestConfirmation_CanSucceed(t *testing.T) {
 		"an error of the CLI":    {first(fromCLI), "the command now succeeds", false},
 		"a slow crash loop":      {first("", "testdata/raft/slow-crash-loop"), "confirm the fix", true},
 		"a crash":                {first(crashed), "has stayed up", false},
-		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "port accepts connections", false},
+		"a connection":           {first("", "testdata/tunnelers/one-router-down"), "connects to er2", true},
 		"a log of only errors":   {first("", "testdata/logs/config-malformed"), "confirm", false},
 		"a removed member":       {first("", "testdata/raft/removed-running"), "no longer running", false},
 	} {

@@ -536,11 +536,15 @@ signatures:
       - cause: The client sends the ID token instead of the access token, or vice versa.
         check: look at `targetToken` in `ziti edge list ext-jwt-signers -j`.
     steps:
-      - check: Compare the token's `aud` claim with the signer's audience.
+      - check: >-
+          Compare the token's `aud` claim ({tokenAudiences|see the provider's token preview}) with the signer's
+          audience.
         command: ziti edge list ext-jwt-signers -j
-        expect: an `audience` that `aud` does not list. It is usually the provider's client ID or API name.
-      - case: the token's audience is wrong
-        repair: Correct it at the identity provider.
+        expect: >-
+          an `audience` that is OpenZiti's client ID or API name at the provider. If logins worked after `updatedAt`,
+          the signer is right and the tokens have changed.
+      - case: the signer is right, and neither the access token nor the ID token lists its audience
+        repair: Add {expectedAudience,audience|its audience} to the tokens' audience at the identity provider.
       - case: the signer's audience is wrong
         repair: Correct it.
         command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} -a {.audience}

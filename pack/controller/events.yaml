@@ -262,7 +262,9 @@ signatures:
       - repair: Start the broker if it is down. The controller reconnects automatically within 5 minutes.
         run-on: the broker's host
         for: broker-down
-      - check: If the broker is running, compare its address and port with those in the `events` configuration.
+      - check: >-
+          If the broker is running, check that the `events` configuration has its address and port, and that it does not
+          listen only on 127.0.0.1.
         for: broker-down
       - repair: >-
           If the broker's address, credentials or queue settings are wrong, correct them and restart the controller.

@@ -154,13 +154,16 @@ signatures:
     meaning: >-
       Too many handshakes were in progress, so `tls.rateLimiter`, which is off by default, closed the connection. No
       write was involved, despite the wording of the error.
+    resolved-meaning: >-
+      Too many handshakes were in progress, so `tls.rateLimiter` closed new connections. No write was involved, despite
+      the wording of the error.
     causes:
       - Many clients or routers are connecting at once.
       - The host has too little CPU to complete handshakes, so the limiter has lowered its limit.
     steps:
       - check: Check the host's CPU load.
         command: uptime
-        expect: a load below the number of CPUs.
+        expect: a load below the number of CPUs if `tls.rateLimiter.maxSize` is the limit. A higher one needs more CPUs.
         run-on: the controller's host
       - case: clients are reconnecting after an outage, and the errors are becoming rarer
         repair: Wait for them to finish.

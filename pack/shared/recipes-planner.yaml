@@ -34,20 +34,24 @@ recipes:
         if: {known: by-dial}
       # After a pipe, a step with --after loses its command and its last sentence.
       - confirm: >-
-          Confirm that {nodes} can start and stay up. After a few minutes, export fresh logs into new-logs/ and
-          compare.
+          Confirm that {nodes} can start and stay up. After a few minutes, export fresh logs into new-logs/, and compare
+          them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {known: by-start}
-      - confirm: Confirm that {from} connects to {to}. Export fresh logs into new-logs/ and compare.
+      - confirm: >-
+          Confirm that {from} connects to {to}.
+          Export fresh logs into new-logs/, and compare them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {known: by-connection}
-      - confirm: Confirm that the next attempt to {operation} succeeds. Export fresh logs into new-logs/ and compare.
+      - confirm: >-
+          Confirm that the next attempt to {operation} succeeds.
+          Export fresh logs into new-logs/, and compare them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {known: by-line, unknown: no-operation}
-      - confirm: Export fresh logs into new-logs/, and confirm the fix.
+      - confirm: Export fresh logs into new-logs/, and confirm the fix by comparing them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {known: by-line, unknown: operation}

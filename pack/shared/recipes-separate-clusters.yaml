@@ -105,7 +105,9 @@ recipes:
     title: Confirm a repair from the new logs
     purpose: confirm
     steps:
-      - confirm: Export each controller's log again into new-logs/, and confirm the repair.
+      - confirm: >-
+          Export fresh logs from each controller into new-logs/, and confirm the repair by comparing them with the logs
+          just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {unknown: rest}
