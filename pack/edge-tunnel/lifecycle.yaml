@@ -351,8 +351,8 @@ diagnoses:
       - case: it is damaged and has no backup
         repair: Replace the damaged file with new.json, keeping a backup.
         command: |-
-          sudo install --backup=numbered --owner=ziti --group=ziti --mode=600 \
-            new.json {wait.file|the path of the identity file}
+          sudo install --backup=numbered --mode=600 new.json {wait.file|the path of the identity file} &&
+          sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
         warning: new.json holds the private key, so delete its other copies.
         risky: true
