@@ -18,7 +18,7 @@ var (
 // withoutRestatements drops the sentences of a paragraph that say only what one of the shown texts does. It never
 // empties the paragraph, because some views have nothing else.
 func withoutRestatements(text string, shown []string) string {
-	sentences := strings.SplitAfter(text, ". ")
+	sentences := splitSentences(text)
 	var kept []string
 	for i, sentence := range sentences {
 		isReferredTo := i+1 < len(sentences) && refersBack(sentences[i+1])

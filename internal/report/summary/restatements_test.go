@@ -36,3 +36,12 @@ func TestTitle_LabelsResolvedFindingOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestWithoutRestatements_KeepsAQuotationWhole(t *testing.T) {
+	const logged = "use a duration, e.g. 1m"
+	for _, text := range []string{"ctrl1 did not start (" + logged + "). Fix it.", `ctrl1 logged "` + logged + `". Fix it.`} {
+		if got := withoutRestatements(text, []string{logged}); got != text {
+			t.Errorf("got %q, want %q", got, text)
+		}
+	}
+}
