@@ -232,13 +232,7 @@ signatures:
       - check: Check which methods the auth policy allows.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
         expect: the rejected method is not allowed.
-      - case: the user has a method that the policy allows
-        repair: Authenticate with that method.
-      - case: only this identity needs the rejected method
-        repair: Assign a policy that allows it.
-        command: ziti edge update identity {identityId} -P {.policy}
-        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
-        risky: true
+        warning: do not restart hosting tunnelers that use the rejected method. They could not authenticate again.
       - case: every identity with the policy needs certificates
         repair: Allow them.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
@@ -250,6 +244,13 @@ signatures:
         command: ziti edge update auth-policy {authPolicyId} --primary-updb-allowed
         warning: this allows passwords for every identity with the policy. In 2.0, it also clears its tags.
         for: not invalid-certificate-authentication
+        risky: true
+      - case: the user has a method that the policy allows
+        repair: Authenticate with that method.
+      - case: only this identity needs the rejected method
+        repair: Assign a policy that allows it.
+        command: ziti edge update identity {identityId} -P {.policy}
+        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
         risky: true
       - investigate: Compare each auth policy with the methods that its identities use. `updatedAt` shows its last edit.
         command: ziti edge list auth-policies -j

@@ -26,18 +26,26 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         expect: your network's own CA as the issuer.
         run-on: the client
+        if: {only-for: [linux, macos]}
+      - check: >-
+          Check that your network's own CA issued the certificate at the controller's address. Open the address in a
+          browser, or run `openssl s_client -connect <host>:<port>`.
+        run-on: the client
+        if: {except-for: [linux, macos]}
       - case: the certificate is the controller's public one from `alt_server_certs`
         repair: Give it a different hostname from the one in `edge.api.address`.
       - case: a proxy or load balancer presents the certificate
         repair: Pass TLS through to the controller.
       - case: the controller's certificate or address changed
-        repair: Delete the old enrollment, which `ziti edge list enrollments` shows, and issue a new token.
-        command: |-
-          ziti edge delete enrollment {.id|the enrollment ID} &&
-          ziti edge create enrollment ott {.identity} -o new.jwt
+        repair: Delete the old enrollment, which `ziti edge list enrollments` shows.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           deleting an enrollment invalidates its token. Delete only this identity's enrollment, and only if no user is
           about to use it.
+        risky: true
+      - case: the controller's certificate or address changed
+        repair: Issue a new token.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
         risky: true
       - case: the controller's certificate or address changed
         recipe: recipe-use-identity-token

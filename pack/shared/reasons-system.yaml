@@ -382,7 +382,8 @@ reasons:
         command: '@restart {.unit|the systemd unit of the process}'
         run-on: '{.at|the affected host}'
         warning: restarting drops all of its connections.
-      - confirm: Confirm that the process stays below its limit. Count its descriptors now and in a few hours.
+      - confirm: >-
+          Confirm that the connections that failed now succeed. Then count the descriptors, now and in a few hours.
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'

@@ -83,7 +83,9 @@ recipes:
         if: {known: rest}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
       - case: to keep {node|the second controller}'s data
-        do: Stop here, and restore its backup on {node|that controller}.
+        do: >-
+          Stop here, and restore its backup on {node|that controller}. Then reset and add every other controller,
+          as that procedure describes.
         command: zlog rules show recipe-restore-alone
         warning: anything that exists only on the other controllers will be lost.
         if: {known: joined}

@@ -27,6 +27,11 @@ func describeSides(c *finding.Linked, keep string) string {
 	}
 	sides := slices.Concat([]string{keep}, foreign)
 	sentences = append(sentences, compareHistories(c, sides))
+	for _, name := range foreign {
+		if removal := h.Removal(name); removal != nil && removal.At.After(c.From.Time) {
+			sentences = append(sentences, name+" was already removed, but still has its own data.")
+		}
+	}
 	for _, name := range sides {
 		switch since := h.LeaderlessSince(name); {
 		case since.IsZero():
