@@ -759,7 +759,7 @@ diagnoses:
           `dialOptions.identity` in the intercept config matches `listenOptions.identity` in the host config or, with
           `bindUsingEdgeIdentity`, the name of a hosting identity.
       - case: they differ
-        repair: Make them match, or remove both.
+        repair: Make `dialOptions.identity` and `listenOptions` match, or remove the ID from both.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&
