@@ -73,3 +73,14 @@ func TestConfig_PatternThatMatchesSomeCounters(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestConfig_BuiltinPatternsLeaveLearningCached(t *testing.T) {
+	r, err := New(Standard, mustLoadStatements(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.learnLine(&batchLine{}, `{"level":"info","msg":"apply log","index":7}`)
+	if r.learned == nil {
+		t.Error("the line bypassed the cache")
+	}
+}
