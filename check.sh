@@ -78,6 +78,8 @@ do_lint() {
   micromamba create -q -y --no-deps -p "$scratch/lint" -c conda-forge "golangci-lint=$golangci" >/dev/null 2>&1 </dev/null ||
     GOBIN=$scratch/lint/bin go install "github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$golangci"
   export GOGC=100 # the linters keep a large heap
+  # Cached results name the files of the checkout that produced them. If it is gone, their nolint comments are missed.
+  export GOLANGCI_LINT_CACHE=$scratch/lint-cache
   "$scratch/lint/bin/golangci-lint" run --allow-parallel-runners ./...
   (cd lab/raft && "$scratch/lint/bin/golangci-lint" run --allow-parallel-runners ./...)
 }
