@@ -33,7 +33,7 @@ func TestPastTitles_Golden(t *testing.T) {
 func TestResolved_SummaryDescribesThePast(t *testing.T) {
 	t.Parallel()
 	d := diagnoseFixture(t, "e2e/testdata/login-completed").Diagnoses[0]
-	if !d.Past() || !textutil.IsPast(d.Summary) {
+	if !d.Past() || !strings.Contains(d.Summary, "received no services") {
 		t.Errorf("status %s, summary %q", d.Status, d.Summary)
 	}
 }

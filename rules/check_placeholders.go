@@ -103,7 +103,8 @@ func diagnosisTexts(dg *Diagnosis) []string {
 		texts = append(texts, c.Command, c.Expect)
 	}
 	for i := range dg.When {
-		texts = append(texts, dg.When[i].Summary, dg.When[i].Headline)
+		v := &dg.When[i]
+		texts = append(texts, v.Summary, v.ResolvedSummary, v.Headline, v.ResolvedHeadline)
 	}
 	return texts
 }

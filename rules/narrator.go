@@ -1,7 +1,5 @@
 package rules
 
-import "zlog/internal/base/textutil"
-
 // GeneralMeaning introduces the texts of a resolved incident that were written for a current one.
 const GeneralMeaning = "What the error means:"
 
@@ -13,15 +11,13 @@ type Narrator struct {
 }
 
 // Tell returns the next text of the paragraph. A resolved incident gets the text that was written for it. Without one,
-// a text that might describe a current fault is introduced as the general meaning of the error.
+// the current text is introduced as the general meaning of the error.
 func (n *Narrator) Tell(current, resolved string) string {
 	switch {
 	case !n.Resolved, n.isGeneral:
 		return current
 	case resolved != "":
 		return resolved
-	case textutil.IsPast(current):
-		return current
 	}
 	n.isGeneral = true
 	return GeneralMeaning + " " + current

@@ -10,7 +10,6 @@ func TestNarrator_Tell(t *testing.T) {
 	narrator := Narrator{Resolved: true}
 	for _, next := range []struct{ name, current, resolved, want string }{
 		{"a resolved form is preferred", present, past, past},
-		{"a text in the past needs none", past, "", past},
 		{"any other is the general meaning", present, "", GeneralMeaning + " " + present},
 		{"which is introduced once, and keeps its tense", present, past, present},
 	} {

@@ -332,6 +332,7 @@ diagnoses:
         title: Controller has no leader
         confidence: possible
         headline: '{node|This controller} had no leader for {duration|a time}, and quorum may have been lost: {missing-members}'
+        resolved-headline: '{node|This controller} had no leader for {duration|a time}, and quorum may have been lost: {missing-members}'
         summary: >-
           {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
           {node} from a loss of quorum.
@@ -348,6 +349,7 @@ diagnoses:
         title: Cluster cannot elect a leader
         confidence: certain
         headline: 'The cluster had no leader for {duration}: elections among {loss.candidates} kept failing'
+        resolved-headline: 'The cluster had no leader for {duration}: elections among {loss.candidates} kept failing'
         summary: By the member list in the logs, enough voters were running, but none won a quorum of votes.
         steps:
           - {see: fact:elections-failed, at: node, as: loss, where: {over: "yes"}}
@@ -430,11 +432,13 @@ diagnoses:
       - name: exited to load a snapshot, and was started later
         confidence: certain
         headline: '{away.member} exited to load a Raft snapshot and was not restarted in time'
+        resolved-headline: '{away.member} exited to load a Raft snapshot and was not restarted in time'
         steps:
           - {see: fact:member-away, at: node, as: away, where: {state: exited, over: "yes"}}
       - name: removed while it was away
         confidence: certain
         headline: '{away.member} was removed from the cluster after {duration} without contact'
+        resolved-headline: '{away.member} was removed from the cluster after {duration} without contact'
         steps:
           - {see: fact:member-away, at: node, as: away, where: {removed: "yes"}}
       - confidence: certain
@@ -543,6 +547,7 @@ diagnoses:
       - name: neither side has a majority
         confidence: certain
         headline: 'The cluster lost quorum: a network partition cut {link.members} off from {link.others}'
+        resolved-headline: 'The cluster lost quorum: a network partition cut {link.members} off from {link.others}'
         summary: Both sides kept running, but their connections timed out or had no route. Neither side elected a leader.
         steps:
           - {see: fact:partition, at: node, as: link, where: {leader: "no"}}

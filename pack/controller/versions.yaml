@@ -230,6 +230,7 @@ diagnoses:
         confidence: certain
         summary: '{node} was downgraded from {old.version} to {new.version}.'
         headline: '{node} was downgraded from {old.version} to {new.version}'
+        resolved-headline: '{node} was downgraded from {old.version} to {new.version}'
         blame: [node]
         starts-at: new
         steps:
@@ -242,6 +243,7 @@ diagnoses:
         confidence: certain
         summary: '{node} was downgraded from {old.version} to {new.version}.'
         headline: '{node} was downgraded from {old.version} to {new.version}'
+        resolved-headline: '{node} was downgraded from {old.version} to {new.version}'
         blame: [node]
         starts-at: new
         steps:

@@ -333,6 +333,7 @@ diagnoses:
       - name: several links
         confidence: certain
         headline: "Router links were down: {link.links}"
+        resolved-headline: "Router links were down: {link.links}"
         summary: >-
           Several outages of router links overlapped ({link.links}). The first began at {link.first}, and the last ended
           at {link.last}.

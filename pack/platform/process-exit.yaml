@@ -432,6 +432,7 @@ diagnoses:
       - name: fatal error
         confidence: certain
         headline: '{node|The process} exited repeatedly: {loop.error}'
+        resolved-headline: '{node|The process} exited repeatedly: {loop.error}'
         blame: [node]
         steps: [{see: fact:restart-loop, at: node, as: loop, where: {fatal: "yes"}}]
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}

@@ -169,6 +169,7 @@ diagnoses:
     when:
       - confidence: likely
         headline: '{node} rejected a router whose certificate had expired'
+        resolved-headline: '{node} rejected a router whose certificate had expired'
         steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]
       - {confidence: certain, summary: '{node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}]}
 

@@ -12,11 +12,6 @@ var (
 	// stillTrue matches a sentence about the logs themselves, a requirement, or the time since the incident.
 	stillTrue = regexp.MustCompile(
 		`^The (error|message) |\b(requires|must|since|now|shows?|says?|means|suggests|recovered)\b`)
-	tenseless = LazyRegexp("\"[^\"]*\"|`[^`]*`|\\{[^}]*\\}")
-	// presentWord matches a common verb in the present tense, or any other before its object: "sends one message".
-	presentWord = LazyRegexp(
-		`\b(is|are|has|have|does|do|can|cannot|will|may|must|now|(fail|keep|need|point|reject|remain|stay)s?|runs)\b` +
-			`|\b[a-z]{2,}[a-rt-z]s (an?|the|its|one|both|no) `)
 
 	irregularPast = strings.Fields("was were had could Could did became began fell found gave got kept left lost " +
 		"made met ran saw sent shut took went wrote")
@@ -40,26 +35,6 @@ func PastTense(title string) string {
 		return past
 	}
 	return title
-}
-
-// IsPast reports whether every clause of a text is evidently in the past tense. Quotations, placeholders and
-// sentences about the logs themselves do not count.
-func IsPast(text string) bool {
-	for sentence := range strings.SplitSeq(tenseless().ReplaceAllString(text, "_"), ". ") {
-		if strings.Trim(sentence, "_. \t\r\n\f") == "" || strings.HasPrefix(sentence, "The logs ") {
-			continue
-		}
-		clauses := splitClauses(proseWord.FindAllString(sentence, -1))
-		if presentWord().MatchString(sentence) || slices.ContainsFunc(clauses, mayBePresent) {
-			return false
-		}
-	}
-	return true
-}
-
-// mayBePresent reports whether a clause has no verb in the past tense. "After" and "before" often introduce no verb.
-func mayBePresent(clause []string) bool {
-	return clause[0] != "after " && clause[0] != "before " && !isPastClause(clause)
 }
 
 // bareWord returns a match of proseWord without its punctuation.

@@ -21,22 +21,3 @@ func TestPastTense(t *testing.T) {
 		}
 	}
 }
-
-func TestIsPast(t *testing.T) {
-	for text, want := range map[string]bool{
-		"":                                      true,
-		"The router logged `token is expired`.": true,
-		"{node} stopped logging. {voter-count}": true,
-		"The disk was full, so it could not start.": true,
-		"The login failed. It has no services.":     false,
-		"The login failed, so dials time out.":      false,
-		"The login failed: the token is invalid.":   false,
-		"The router sends one shared message.":      false,
-		"It exited after receiving a signal.":       true,
-		"Every intercepted name times out.":         false,
-	} {
-		if got := IsPast(text); got != want {
-			t.Errorf("IsPast(%q) = %v", text, got)
-		}
-	}
-}

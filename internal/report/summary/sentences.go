@@ -23,22 +23,6 @@ func paragraph(texts ...string) string {
 	return strings.Join(out, " ")
 }
 
-// splitSentences splits text after each sentence. A period within parentheses or quotes belongs to a logged message.
-func splitSentences(text string) (sentences []string) {
-	for part := range strings.SplitAfterSeq(text, ". ") {
-		if last := len(sentences) - 1; last >= 0 && endsInQuotation(sentences[last]) {
-			sentences[last] += part
-		} else {
-			sentences = append(sentences, part)
-		}
-	}
-	return sentences
-}
-
-func endsInQuotation(text string) bool {
-	return strings.Count(text, "(") > strings.Count(text, ")") || strings.Count(text, `"`)%2 == 1
-}
-
 func firstSentence(text string) string {
 	first, _, _ := strings.Cut(text, ". ")
 	return first

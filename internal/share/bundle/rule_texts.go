@@ -40,7 +40,7 @@ func ruleSentences(set *rules.Set) []string {
 		add(d.Causes.Get(), d.Title, d.Headline, d.ResolvedHeadline, d.Summary, d.ResolvedSummary)
 		add(nil, d.Cause, d.Prevention)
 		for _, v := range d.When {
-			add(nil, v.Title, v.Headline, v.Summary)
+			add(nil, v.Title, v.Headline, v.ResolvedHeadline, v.Summary, v.ResolvedSummary)
 		}
 		for _, a := range d.Alternatives.Get() {
 			add(nil, a.Cause, a.Check)
