@@ -371,7 +371,8 @@ signatures:
       - check: Check whether the other members applied this index or logged the same error.
       - case: other members applied this index
         repair: Reset this member's data directory and rejoin it.
-        recipe: recipe-rejoin-node
+        command: zlog rules show recipe-rejoin-node --ziti-version {.version|the version that now runs}
+        warning: this procedure replaces the member's data. Read all of it before you start.
         risky: true
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
