@@ -44,7 +44,11 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		{"kubernetes", "sudo ss -ltnp", ""},
 		{"windows", "sudo systemctl restart ziti-edge-tunnel", "Restart-Service ziti"},
 		{"windows", "nc -vz -w 5 10.0.0.5 5432", "Test-NetConnection 10.0.0.5 -Port 5432"},
-		{"windows", "sudo systemctl restart ziti-edge-tunnel && sleep 5", ""},
+		{"windows", "sudo systemctl restart ziti-edge-tunnel && sleep 5; zlog", "Restart-Service ziti; if ($?) { sleep 5 }; zlog"},
+		{"windows", `: "${MY_T:?t}" && zrok disable && zrok enable "${MY_T}"`, "zrok disable; if ($?) { zrok enable <t> }"},
+		{"windows", `ziti edge update x -a @web -b '#''a b' -c '@'"${MY_T:?}"`, "ziti edge update x -a '@web' -b '#a b' -c '@<t>'"},
+		{"windows", `ziti edge list x 'name="'"${MY_T:?}"'"'`, `ziti edge list x 'name="<t>"'`},
+		{"windows", `zrok config set apiEndpoint https://"${MY_T:?}"`, ""}, // it would run with the blank
 		{"macos", "getent hosts db.example", "dscacheutil -q host -a name db.example"},
 		{"macos", "sudo systemctl restart ziti-edge-tunnel", ""},
 	} {
@@ -54,6 +58,22 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		if got, _ := at[c.in].Command(c.command, "v1.6.8"); oneLine(got) != c.want {
 			t.Errorf("%s: %s\nbecomes %s\nwant    %s", c.in, c.command, got, c.want)
 		}
+	}
+}
+
+func TestPackCommands_WindowsFallsBackToGitBash(t *testing.T) {
+	t.Parallel()
+	pack := builtInPack(t)
+	windows, _ := pack.InstallationDetector().ByID("windows")
+	for script, want := range map[string]string{
+		"@inspect-certificate er1 443": `^In Git Bash, look\. \$ openssl s_client .* a result`,
+		"sudo ls -l {file}":            `^In Git Bash, look\. \$ ls -l `,
+		"sudo ls -l /opt/openziti":     `^Look\. \$\s+!\s*$`,
+	} {
+		written := []rules.RemediationStep{{Do: "Look.", Command: script, Expect: "a result"}}
+		steps := pack.Steps(written, noneSet, rules.LineContext{})
+		steps[0], _ = windows.AdaptStep(steps[0], "")
+		checkText(t, stepsText(steps), want, "")
 	}
 }
 

@@ -48,7 +48,7 @@ func (s *Set) spelledOutCall(command string) *actionCall {
 		pattern := regexp.QuoteMeta(a.Command)
 		for _, arg := range a.Args {
 			name, rest := strings.CutPrefix(arg, "...")
-			word := `([^\s'"]+|'[^']*')`
+			word := `([^\s'"]+|'[^']*'|"[^"]*")`
 			if name == "unit" {
 				word = `(ziti-(?:controller|router|edge-tunnel))`
 			} else if rest {

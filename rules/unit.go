@@ -79,7 +79,7 @@ func (l *LineContext) withOwnUnit(steps []RemediationStep) []RemediationStep {
 		}
 		st.RunOn = inParentheses().ReplaceAllString(st.RunOn, "")
 		if usesItsFiles := strings.Contains(l.set.DefaultCommand(st.Command), "/"+unit); usesItsFiles {
-			st.Command = ""
+			st.Command, st.Write, st.Expect = "", "", ""
 		}
 		st.Command = strings.ReplaceAll(st.Command, " "+unit, " {.unit|the systemd unit that runs the tunneler}")
 	}

@@ -28,7 +28,7 @@ installations:
       tool: docker
       orchestrator: {tool: docker compose, names: {container: '{compose|the Compose service}'}}
       names: {container: '^(.+?)(?:[-_]\d+)?$', compose: '^(.+?)(?:[-_]\d+)?$'}
-      unsupported: '(?:systemctl|journalctl) [^;|&]*ziti|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run'
+      unsupported: '(?:systemctl|journalctl) [^;|&]*(?:ziti|MY_UNIT)|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|MY_COPY)|ziti-edge-tunnel run'
 
     - id: kubernetes
       excludes: PowerShell|Windows
@@ -58,8 +58,12 @@ installations:
       pattern: '\b[A-Za-z]:\\\\?(?i:Windows|Program Files|ProgramData|Users)\b|\]: getaddrinfo\([^)]*\) failed: No such host is known|\[signal 0xc0000\w{3} code=|request(?:\[[^\]]*\])? failed: -40(?:39|7[3789])\('
       run-on: in PowerShell as administrator
       powershell: true
-      # Only the commands of ziti, zrok and zlog may have variables, as arguments. PowerShell rejects an unquoted <name>.
-      unsupported: 'sudo |systemctl|journalctl|nsenter|&&|\|\||\$\(|(?s:^[^z].*|[^"]|\S")\$\{|(?:^|[;|] *)(?:ls|cat|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top) |\b(?:dmesg|uptime|resolvectl|firewall-cmd)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
+      # Git for Windows has these programs. No argument may be a path of Linux.
+      fallback:
+        run-on: in Git Bash
+        commands: '(?::|cat|cp|curl|df|grep|head|ls|mv|openssl|printenv|printf|sha256sum|tail|which|ziti (?:edge|fabric|ops|pki)|zrok2?)(?:\s+(?:[^/\s]\S*|/dev/null))*'
+      # Only the commands of ziti, zrok and zlog may have variables.
+      unsupported: 'sudo |systemctl|journalctl|nsenter|\|\||\$\(|"\$[A-Z]|(?s:^[^z].*)\$\{|(?:^|[;|] *)(?:ls|cat|head|tail|grep|ss|df|date|openssl|getent|timedatectl|ip|env|du|mv|command|pgrep|fuser|findmnt|namei|sysctl|ausearch|free|ps|top) |\b(?:dmesg|uptime|resolvectl|firewall-cmd)\b|ping -[cM] |/proc/|/opt/|/var/|/etc/'
 
     - id: macos
       desktop: true
