@@ -166,6 +166,12 @@ func TestPackCommands_UnsetVariableRunsNothing(t *testing.T) {
 				t.Errorf("%s: %s calls %q", c.ruleID, c.command, call)
 			}
 		}
+		if !fill.VariableCheck().MatchString(c.command) || strings.Contains(c.command, "zlog ") {
+			continue
+		}
+		if shown := rules.LayOutCommand(c.command); slices.ContainsFunc(shellCalls(t, shown, noneSet), isMutating) {
+			t.Errorf("%s: %s changes something", c.ruleID, shown)
+		}
 	}
 }
 

@@ -24,6 +24,7 @@ func LayOutCommand(command string) string {
 	if hasFreeText(command) {
 		return command
 	}
+	command = withoutNeedlessCheck(command)
 	var b strings.Builder
 	var line []chainLink
 	for call, separator := range fill.SimpleCommands(command) {
@@ -37,6 +38,39 @@ func LayOutCommand(command string) string {
 		}
 	}
 	return b.String()
+}
+
+// withoutNeedlessCheck moves the test of a command's variables into its first call, if that uses them all. The shell
+// then stops just as early.
+func withoutNeedlessCheck(command string) string {
+	body := unchecked(command)
+	checks := checkedVariable().FindAllStringSubmatch(strings.TrimSuffix(command, body), -1)
+	if len(checks) == 0 {
+		return command
+	}
+	first := expandedFirst(body)
+	rest := body[len(first):]
+	for _, check := range checks {
+		use, required := check[1]+"}", strings.Trim(check[0], ` "`)
+		if !strings.Contains(first, use) {
+			return command
+		}
+		first = strings.Replace(first, use, required, 1)
+	}
+	return first + rest
+}
+
+// expandedFirst returns the start of a command that the shell expands before it runs anything. That ends at a
+// substitution, and a pipeline has none, since its other stages run regardless.
+func expandedFirst(command string) string {
+	var call, separator string
+	for call, separator = range fill.SimpleCommands(command) {
+		break
+	}
+	if separator != "" && !strings.Contains(separator, "&&") {
+		return ""
+	}
+	return call[:strings.IndexAny(call+"(", "(`")]
 }
 
 // continuedLine matches a line break after which the shell reads on.

@@ -18,7 +18,10 @@ func TestLayOutCommand(t *testing.T) {
 		{"guard", `: "${A:?LONG}" && a && rm "${A}"`, `: "${A:?LONG}" &&` + "\n" + `a && rm "${A}"`},
 		{"zlog", `zlog dial "${MY_SERVICE:?it}" "${LOG_DIR:?logs}"`, "zlog dial <service> <log-dir>"},
 		{"zlog needs no guard", `: "${A:?a}" && a && zlog "${A}"`, "a && zlog <a>"},
-		{"others do", `: "${A:?a}" "${B:?b}" && rm "${B}" && zlog "${A}"`, `: "${B:?b}" &&` + "\n" + `rm "${B}" && zlog <a>`},
+		{"others do", `: "${A:?a}" "${B:?b}" && rm "${B}" && zlog "${A}"`, `rm "${B:?b}" && zlog <a>`},
+		{"the first call is the guard", `: "${A:?a}" && a "${A}" $(b) && c "${A}"`, `a "${A:?a}" $(b) && c "${A}"`},
+		{"not in a pipeline", `: "${A:?a}" && a "${A}" | b`, `: "${A:?a}" &&` + "\n" + `a "${A}" | b`},
+		{"nor in a substitution", `: "${A:?a}" && a $(b "${A}")`, `: "${A:?a}" &&` + "\n" + `a $(b "${A}")`},
 	} {
 		got := LayOutCommand(lengthen(c.command))
 		if got != lengthen(c.want) || LayOutCommand(got) != got {
