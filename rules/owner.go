@@ -61,6 +61,8 @@ func (l *LineContext) chooseAdviser(c claim) adviser {
 	switch {
 	case !c.reasonHasSteps:
 		return bySignature
+	case c.sig.Severity == diagnosis.Info && len(c.confirmed) > 0:
+		return bySignature // it expects this error, so the reason has nothing to repair
 	case c.isLocalError && l.set.RetrySettings(c.sig) == nil && slices.ContainsFunc(c.steps, repairsDamage):
 		return bySignature // a failed write leaves damage that no retry undoes
 	case !canRepair, c.inner == decidingCause, c.inner == knownCause && presumesCause:

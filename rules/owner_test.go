@@ -65,6 +65,20 @@ func TestDescribe_OneRuleSuppliesTheSteps(t *testing.T) {
 	}
 }
 
+func TestDescribe_ExpectedErrorNeedsNoRepair(t *testing.T) {
+	text := strings.Replace(ownerPack, "severity: error", "severity: info", 1) + "[]"
+	set, err := Load([]File{{Name: "pack.yaml", Text: text, Builtin: true}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line, want := range map[string]int{"proxy: no such host": 0, "no such host": 1} {
+		m := set.Describe(set.Signature("lost"), set.InnermostReason(line), LineContext{Text: line}, noValues)
+		if len(m.Steps) != want {
+			t.Errorf("%s: got %d steps, want %d", line, len(m.Steps), want)
+		}
+	}
+}
+
 func TestDescribe_LogsDecideBetweenAlternatives(t *testing.T) {
 	const (
 		proxied = "[{case: proxied, for: proxied, repair: Bypass.}, "
