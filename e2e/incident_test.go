@@ -319,7 +319,7 @@ func TestAnswer_ResetDoesNotUseAFileNameAsANodeName(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, out, _ := runZlog(t, "", file)
-	checkText(t, out, "This controller acted.*reset the controller whose", `(reset|[Oo]n|--node) controller\b`)
+	checkText(t, out, "This controller acted.*Reset the controller whose", `([Rr]eset|[Oo]n|--node) controller\b`)
 }
 
 func TestAnswer_ManyAttemptsRuleOutARestart(t *testing.T) {

@@ -11,6 +11,8 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
+const onlyIfConfirmed = "Do this only if the diagnosis is confirmed."
+
 func TestUnconfirmed_BlankJoinIsNoSecondCluster(t *testing.T) {
 	t.Parallel()
 	blankJoin := jsonLine("warning", "failed to get previous log",
@@ -31,7 +33,7 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	d := diagnoseJSON(t, logNotFound+leadershipLost+nameNotUnique).Diagnoses[0]
 	checkUnconfirmed(t, &d)
 	namesReset := func(st diagnosis.Step) bool {
-		return strings.HasPrefix(st.Do, "If confirmed, ") && strings.Contains(st.Do, "reset") && st.Command == "" && st.Danger != ""
+		return strings.Contains(st.Do, onlyIfConfirmed) && strings.Contains(st.Do, "Reset") && st.Command == "" && st.Danger != ""
 	}
 	if strings.Contains(d.Summary+d.Cause, "confirmed") || !slices.ContainsFunc(d.Remediation, namesReset) {
 		t.Errorf("cause %q, steps %+v", d.Cause, d.Remediation)
@@ -68,7 +70,7 @@ func TestUnconfirmed_UsersRule(t *testing.T) {
 	}
 	_, out, errOut := runZlog(t, nameNotUnique, "--rules", name)
 	for _, want := range []string{
-		`The problem may be "The cache is corrupt"`, "unconfirmed", "1. Confirm", "2. If confirmed, delete it",
+		`The problem may be "The cache is corrupt"`, "unconfirmed", "1. Confirm", "2. Delete it. " + onlyIfConfirmed,
 		"zlog rules show site-x",
 	} {
 		if !strings.Contains(out, want) || strings.Contains(out, "rm cache") {
@@ -87,7 +89,7 @@ func TestUnconfirmed_DestructiveRecipeIsOnlyNamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, out, _ := runZlog(t, nameNotUnique, "--verbose", "--rules", name)
-	checkText(t, out, "If confirmed, move.*zlog rules show recipe-move-data", "mv ctrl-ha")
+	checkText(t, out, "Move.*only if the diagnosis is confirmed.*zlog rules show recipe-move-data", "mv ctrl-ha")
 }
 
 func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
@@ -102,7 +104,7 @@ func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
 	for _, st := range d.Remediation {
 		destroys := st.Impact == diagnosis.ImpactReset || st.Impact == diagnosis.ImpactRemove
 		isSafe := st.Command == "" || strings.HasPrefix(st.Command, "zlog rules show ")
-		if destroys && (!isSafe || !strings.HasPrefix(st.Do, "If confirmed, ")) {
+		if destroys && (!isSafe || !strings.Contains(st.Do, onlyIfConfirmed)) {
 			t.Errorf("%s: %s\n%s", d.ID, st.Do, st.Command)
 		}
 	}

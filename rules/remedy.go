@@ -150,7 +150,7 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 		if i != confirmation {
 			st.Recipe, st.Setup = &diagnosis.Recipe{ID: r.ID, Title: r.Title}, st.Setup || r.Once
 			st.Purpose, st.Risky = cmp.Or(s.Purpose, r.Purpose, st.Purpose), s.Risky
-			st.Summary, st.Risk, st.RecipeCase, st.SummaryIsConditional = s.Do, s.Warning, s.Case, s.isConditional()
+			st.Summary, st.Risk, st.RecipeCase = s.Do, s.Warning, s.Case
 		}
 		steps[i] = st.WithCase(s.Case)
 	}

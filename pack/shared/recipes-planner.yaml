@@ -32,22 +32,18 @@ recipes:
         if: {known: by-host-log}
       - confirm: Confirm the fix by connecting to {services} from {client|an affected client}.
         if: {known: by-dial}
-      # After a pipe, a step with --after loses its command and its last sentence.
-      - confirm: >-
-          Confirm that {nodes} can start and stay up. After a few minutes, export fresh logs into new-logs/, and compare
-          them with the logs just analyzed.
-        command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
-        expect: this problem listed as resolved.
+      # Each of these is printed as one step with the call of --after, which is dropped after a pipe.
+      - confirm: Confirm that {nodes} can start and stay up for a few minutes.
         if: {known: by-start}
-      - confirm: >-
-          Confirm that {from} connects to {to}.
-          Export fresh logs into new-logs/, and compare them with the logs just analyzed.
+      - confirm: Confirm that {from} connects to {to}.
+        if: {known: by-connection}
+      - confirm: Confirm that the next attempt to {operation} succeeds.
+        if: {known: by-line, unknown: no-operation}
+      - confirm: Export fresh logs into new-logs/, and compare them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
-        if: {known: by-connection}
-      - confirm: >-
-          Confirm that the next attempt to {operation} succeeds.
-          Export fresh logs into new-logs/, and compare them with the logs just analyzed.
+        if: {known: [by-start, by-connection]}
+      - confirm: Export fresh logs into new-logs/, and compare them with the logs just analyzed.
         command: zlog new-logs/ --after "${LOGS:?the path of these logs}"
         expect: this problem listed as resolved.
         if: {known: by-line, unknown: no-operation}

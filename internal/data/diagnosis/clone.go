@@ -41,7 +41,7 @@ func (r *Result) Clone() *Result {
 		for k, st := range d.Remediation {
 			to := &c.Remediation[k]
 			to.ReadOnly, to.Summary, to.Risk, to.Introduces = st.ReadOnly, st.Summary, st.Risk, st.Introduces
-			to.RunOn.Place = st.RunOn.Place // it is part of Machine
+			to.RunOn.Place, to.Retry = st.RunOn.Place, st.Retry // these are parts of Machine and Do
 		}
 	}
 	return clone

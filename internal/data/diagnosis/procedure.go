@@ -97,10 +97,8 @@ func (s Step) SharesRecipeWith(first Step) bool {
 // SummarizeRecipe returns one step without a command in place of the recipe that st belongs to. If the last of the
 // earlier steps introduces the recipe, it becomes that summary, and is not among those before it.
 func SummarizeRecipe(earlier []Step, st Step) (before []Step, summary Step) {
-	before, summary = earlier, Step{
-		Do: cmp.Or(st.Summary, st.Recipe.Title), Danger: st.Risk, Purpose: st.Purpose,
-		Conditional: st.SummaryIsConditional,
-	}.WithCase(st.RecipeCase)
+	summary = Step{Do: cmp.Or(st.Summary, st.Recipe.Title), Danger: st.Risk, Purpose: st.Purpose}
+	before, summary = earlier, summary.WithCase(st.RecipeCase)
 	if last := len(earlier) - 1; last >= 0 && earlier[last].Introduces {
 		before, summary = earlier[:last], earlier[last]
 	}

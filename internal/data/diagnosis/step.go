@@ -42,8 +42,8 @@ type Step struct {
 	AppliesRepair bool   `json:"-"` // it only starts or restarts a process, as any repair requires
 	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
 	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows
-	// Whether Do and Summary open with a condition that the reader must test.
-	Conditional, SummaryIsConditional bool `json:"-"`
+	Conditional   bool   `json:"-"` // Do opens with a condition that the reader must test
+	Retry         string `json:"-"` // the part of Do that remains if its command cannot compare the logs
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
@@ -121,9 +121,11 @@ func (s Step) Location() string {
 }
 
 // versionPhrases spell out the comparisons of a version range.
-var versionPhrases = map[string]string{">=": "%s and later", ">": "after %s", "<=": "%s and earlier", "<": "before %s"}
+var versionPhrases = map[string]string{
+	">=": "%s or later", ">": "newer than %s", "<=": "%s or earlier", "<": "older than %s",
+}
 
-// Releases names the versions that the step applies to, such as "OpenZiti before 1.2". It returns "" for all.
+// Releases states the versions that the step applies to: "if OpenZiti is older than 1.2". It returns "" for all.
 func (s Step) Releases() string {
 	var parts []string
 	for _, bound := range strings.Fields(s.Versions) {
@@ -136,23 +138,38 @@ func (s Step) Releases() string {
 	if len(parts) == 0 {
 		return ""
 	}
-	return "OpenZiti " + strings.Join(parts, ", ")
+	return "if OpenZiti is " + strings.Join(parts, " but ")
 }
 
-// Instruction returns what to do, together with the host and versions:
-// "On ctrl1, stop the service (OpenZiti before 2.0)."
+// Instruction returns what to do, after its conditions and its host:
+// "If OpenZiti is older than 2.0: on ctrl1, stop the service."
 func (s Step) Instruction() string {
-	if s.Case != "" && s.Location() != "" { // the reader decides first whether to go there
-		return s.opening() + ": " + LowerFirstWord(s.WithoutCase().Instruction())
+	condition, on := s.condition(), s.Location()
+	if on == "" && s.Versions == "" {
+		return strings.TrimSpace(s.Do)
 	}
-	out := strings.TrimSpace(s.Do)
-	if on := s.Location(); on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
+	out := strings.TrimSpace(s.WithoutCase().Do)
+	if on != "" && !strings.HasPrefix(out, "If "+s.Machine+" ") { // which names the host itself
 		out = UpperFirst(on) + ", " + LowerFirstWord(out)
 	}
-	if versions := s.Releases(); versions != "" {
-		out = strings.TrimSuffix(out, ".") + " (" + versions + ")."
+	if condition == "" {
+		return out
 	}
-	return out
+	return condition + ": " + LowerFirstWord(out)
+}
+
+// condition returns the versions and the case of the step as the opening of a sentence, or "".
+func (s Step) condition() string {
+	switch versions := s.Releases(); {
+	case s.Case == "":
+		return UpperFirst(versions)
+	case versions == "":
+		return s.opening()
+	case s.Case == Otherwise || s.IsPreference():
+		return s.opening() + ", " + versions
+	default:
+		return UpperFirst(versions) + ", and " + s.Case
+	}
 }
 
 // UpperFirst capitalizes the first letter of s.

@@ -6,12 +6,23 @@ func TestStep_SaysIncludesHostAndVersions(t *testing.T) {
 	for _, c := range []struct{ machine, versions, want string }{
 		{"", "", "Stop it."},
 		{"the leader's host", "", "On the leader's host, stop it."},
-		{"on the host, as root", "<1.2", "On the host, as root, stop it (OpenZiti before 1.2)."},
-		{"In the console", ">=1.2", "In the console, stop it (OpenZiti 1.2 and later)."},
+		{"on the host, as root", "<1.2", "If OpenZiti is older than 1.2: on the host, as root, stop it."},
+		{"In the console", ">=1.2 <2.0", "If OpenZiti is 1.2 or later but older than 2.0: in the console, stop it."},
 		{"online1", "", "On online1, stop it."},
 	} {
 		if got := (Step{Do: "Stop it.", Machine: c.machine, Versions: c.versions}).Instruction(); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestStep_VersionsJoinTheCase(t *testing.T) {
+	for condition, want := range map[string]string{
+		"it hangs": "If OpenZiti is 1.2 or later, and it hangs: stop it.",
+		Otherwise:  "Otherwise, if OpenZiti is 1.2 or later: stop it.",
+	} {
+		if got := (Step{Do: "Stop it.", Versions: ">=1.2"}).WithCase(condition).Instruction(); got != want {
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 }
@@ -21,7 +32,7 @@ func TestStep_PasteQuotesWarningSafely(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 	s := Step{Command: "ziti agent cluster remove ctrl2", Machine: "ctrl1", Versions: ">=1.2", Danger: "it's\n'; rm -rf / #\x1b[2J"}
-	want := ": 'on ctrl1; OpenZiti 1.2 and later; Warning: itʼs ʼ; rm -rf / # [2J'\nziti agent cluster remove ctrl2"
+	want := ": 'on ctrl1; if OpenZiti is 1.2 or later; Warning: itʼs ʼ; rm -rf / # [2J'\nziti agent cluster remove ctrl2"
 	if got := s.Paste(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -21,7 +21,7 @@ func StepItems(steps []diagnosis.Step) (items []Item) {
 		for i, st := range part {
 			item := stepItem(st)
 			if item.Continues = i > 0 && part[i-1].Case == st.Case; item.Continues {
-				item.Text = continuation(st.WithoutCase())
+				item.Text = continuation(st.WithoutCase(), part[i-1])
 			} else if isChoice {
 				alternative++
 			}
@@ -42,7 +42,14 @@ func Assumption(steps []diagnosis.Step) string {
 	if slices.ContainsFunc(steps, entersNamespace) {
 		notes = append(notes, "nsenter reaches the agent's socket, which a 1.x package keeps in a private /tmp.")
 	}
+	if slices.ContainsFunc(steps, checksVariables) {
+		notes = append(notes, `A line that starts with ":" stops its command if a variable is not set.`)
+	}
 	return strings.Join(notes, " ")
+}
+
+func checksVariables(s diagnosis.Step) bool {
+	return strings.HasPrefix(rules.LayOutCommand(s.Command), ": ")
 }
 
 func assumesPackage(s diagnosis.Step) bool {
@@ -86,9 +93,15 @@ func choiceHeading(choice []diagnosis.Step) string {
 }
 
 // continuation returns the instruction of a further step of an alternative.
-func continuation(s diagnosis.Step) string {
+func continuation(s, previous diagnosis.Step) string {
 	then := "Then "
-	if s.Location() != "" {
+	switch {
+	case s.Versions == previous.Versions:
+		s.Versions = ""
+	case s.Versions != "" && previous.Versions != "": // it is the same step for other versions
+		return EnsurePeriod(s.WithCase(previous.Case).Instruction())
+	}
+	if s.Location() != "" || s.Versions != "" {
 		then = "Then, "
 	}
 	return EnsurePeriod(then + diagnosis.LowerFirstWord(s.Instruction()))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -84,4 +85,17 @@ func hostsOf(steps []diagnosis.Step, nodes []diagnosis.Node) []diagnosis.Node {
 			return n.Name == s.RunOn.Place || isOnlyMember
 		})
 	})
+}
+
+// startOrQuery matches a command that starts a node or, in its group, one that needs a running controller or router.
+var startOrQuery = textutil.LazyRegexp(` start |--replicas=1|(\bziti (?:agent|edge|fabric) |openssl s_client )`)
+
+// queriesBeforeStart reports whether a step needs a running node before any step starts one.
+func queriesBeforeStart(steps []diagnosis.Step) bool {
+	for _, st := range steps {
+		if m := startOrQuery().FindStringSubmatch(st.Command); m != nil {
+			return m[1] != ""
+		}
+	}
+	return false
 }

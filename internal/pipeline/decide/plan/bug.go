@@ -49,11 +49,17 @@ func (d *draft) upgradeForConclusiveBug() {
 const startRecipe = "recipe-start-after-bug"
 
 // startAfterBug begins the plan for a crash with starting the process, if the steps of its bug only prevent the next.
+// If the process would only crash again, the fix comes first.
 func (d *draft) startAfterBug() {
-	acts := withPurpose(diagnosis.ToRestore, diagnosis.ToRepair, "")
 	c := d.Finding
-	isKnownCrash := c.Kind == finding.Signature && d.Defect != nil && d.hasCrashed()
-	if !isKnownCrash || d.cannotStart() || slices.ContainsFunc(d.Remediation, acts) {
+	if c.Kind != finding.Signature || d.Defect == nil || !d.hasCrashed() {
+		return
+	}
+	if d.wouldExitAgain() {
+		d.postponeStart()
+		return
+	}
+	if slices.ContainsFunc(d.Remediation, withPurpose(diagnosis.ToRestore, diagnosis.ToRepair, "")) {
 		return
 	}
 	unit := ""
@@ -61,6 +67,19 @@ func (d *draft) startAfterBug() {
 		unit = c.Scope.UnitOf(n.Name, n.Kind, c.Signature.Program)
 	}
 	d.prepend(d.recipeSteps(startRecipe, map[string]string{"unit": unit})...)
+}
+
+// postponeStart moves the step with which a plan starts a stopped process behind the steps that remove the cause.
+func (d *draft) postponeStart() {
+	if len(d.Remediation) == 0 {
+		return
+	}
+	start, rest := d.Remediation[0], d.Remediation[1:]
+	hasFix := slices.ContainsFunc(rest, withPurpose(diagnosis.ToRepair, diagnosis.ToPrevent))
+	if start.StartsStopped && start.Case == "" && start.Recipe == nil && hasFix {
+		start.Purpose = diagnosis.ToRepair
+		d.Remediation = append(rest, start)
+	}
 }
 
 // withUpgrade adds the upgrade that fixes a bug, unless a step names that version already.

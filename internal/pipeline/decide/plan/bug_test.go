@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
 
@@ -34,11 +35,16 @@ func TestTakeBugFix(t *testing.T) {
 func TestStartAfterBug(t *testing.T) {
 	started := after((*draft).startAfterBug)
 	const log = "bug 1; started 0 id=c1"
+	start := step{Do: "Start.", Purpose: diagnosis.ToRestore, StartsStopped: true}
+	loops := func(d *draft) { d.nodes[0].CrashLoop = &diagnosis.CrashLoop{} }
 	check(t, []row{
 		{"the steps only prevent the next crash", started(log, isBug, crashed, having(prevent)), "Start ziti-controller. Prevent."},
 		{"they repair it", started(log, isBug, crashed, having(repair)), "Repair."},
 		{"the process is running", started(log, isBug), ""},
 		{"it would crash at startup again", started(log, isBug, crashed, neverRan), ""},
+		{"a start restores the service", started(log, isBug, crashed, having(start, prevent)), "Start. Prevent."},
+		{"but not after a crash at startup", started(log, isBug, crashed, neverRan, having(start, prevent)), "Prevent. Start."},
+		{"nor in a crash loop", started(log, isBug, crashed, loops, having(start, prevent)), "Prevent. Start."},
 		{"the crash is no known bug", started(log, crashed), ""},
 	})
 }

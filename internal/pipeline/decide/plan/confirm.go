@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/pipeline/decide/finding"
@@ -25,12 +27,12 @@ var proofs = []struct {
 	{"files", func(d *draft) bool { return d.Finding.Kind == finding.Check }},
 	{"by-command", (*draft).isErrorOfCLI},
 	{"cluster", func(d *draft) bool { return d.Members != nil }},
-	{"by-status", func(d *draft) bool { return d.hasCrashed() && d.serverUnit() != "" }},
+	{"by-status", func(d *draft) bool { return d.isExit() && d.serverUnit() != "" }},
 	{"by-router-list", func(d *draft) bool { return d.lost(diagnosis.ControlChannel, rules.ControlLayer) }},
 	{"by-link-list", func(d *draft) bool { return d.lost(diagnosis.RouterLink, rules.LinkLayer) }},
 	{"by-host-log", func(d *draft) bool { return len(d.hostsThatLog(d.Identity().Services)) > 0 }},
 	{"by-dial", func(d *draft) bool { return len(d.Identity().Services) > 0 }},
-	{"by-start", func(d *draft) bool { return d.hasCrashed() && !d.hidesStart() }},
+	{"by-start", func(d *draft) bool { return d.isExit() && !d.hidesStart() }},
 	{"by-connection", func(d *draft) bool { return len(d.Identity().Connections) > 0 && !d.hidesSuccess() }},
 	{"by-line", func(d *draft) bool { return d.hasSuccessLine() && !d.hidesSuccess() }},
 	{"by-zrok", func(d *draft) bool { return d.operation() != "" && d.Finding.Signature.Program == "zrok" }},
@@ -73,6 +75,17 @@ func (d *draft) confirmation() []diagnosis.Step {
 		}
 	}
 	return d.recipeSteps(confirmRecipe, values)
+}
+
+// joinComparison makes one step of an operation to retry and a final call of --after. See NameInput for their parts.
+func joinComparison(steps []diagnosis.Step) []diagnosis.Step {
+	n := len(steps)
+	if n < 2 || steps[n-2].Command != "" || !strings.Contains(steps[n-1].Command, " --after ") {
+		return steps
+	}
+	retry, joined := steps[n-2], steps[n-1]
+	joined.Do, joined.Retry = textutil.AppendSentence(retry.Do, joined.Do), retry.Do
+	return append(steps[:n-2], joined)
 }
 
 // dialersOfFirst returns the nodes whose failed connection has the kind and the target of the first.
@@ -145,14 +158,6 @@ func (d *draft) hidesStart() bool {
 	s := d.Finding.Scope
 	return generic.Every(d.Nodes, func(node string) bool {
 		return s.HidesSuccesses(node) || s.Node(node).Kind == diagnosis.UnknownKind
-	})
-}
-
-// hasCrashed reports whether the log of one of the nodes ends in a crash. For a process that is still running, staying
-// up would confirm nothing.
-func (d *draft) hasCrashed() bool {
-	return slices.ContainsFunc(d.nodes, func(n diagnosis.Node) bool {
-		return (n.State == diagnosis.MemberCrashed || n.CrashLoop != nil) && slices.Contains(d.Nodes, n.Name)
 	})
 }
 

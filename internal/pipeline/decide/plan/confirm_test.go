@@ -21,6 +21,9 @@ func TestConfirmation(t *testing.T) {
 			}
 		}
 	}
+	isPanic := func(d *draft) {
+		d.nodes[0].State, d.Finding.Lines = diagnosis.MemberCrashed, list(d.history.Node("c1").LastLifetime().End)
+	}
 	const hosted = "failed 5; dial@t2 0 at=host went=ok service=s1"
 	check(t, []row{
 		{"a check is repeated on the files", proof("failed 0", func(d *draft) { d.Finding.Kind = finding.Check }), "files"},
@@ -35,6 +38,8 @@ func TestConfirmation(t *testing.T) {
 		{"a crashed server has a status", proof("failed@r1 0", crashed, quiet), "by-status ziti-router"},
 		{"a crashed process must stay up", proof("failed@t1 0", crashed), "by-start"},
 		{"its log would not show a start", proof("failed@t1 0", crashed, quiet), ""},
+		{"the crash is not the fault", proof("unenrolled@r1 0", crashed, func(d *draft) { d.Layer = "" }), "by-retry"},
+		{"the finding's line reports it", proof("failed 1; panicked 2; started 0 id=c1", isPanic), "by-status ziti-controller"},
 		{"another node crashed", proof("failed@r1 1; up 0", crashed), ""},
 		{"the program logs a success", proof("lost@r1 0"), "by-line"},
 		{"its log level hides that", proof("lost@r1 0", quiet), "by-retry"},

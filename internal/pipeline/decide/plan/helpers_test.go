@@ -31,6 +31,7 @@ line-values: {read-only-commands: [ls], patterns: ['unit (?P<supervised>ziti-\w+
 clues: {unknown-error: recipe-report, versions: {'>=2.0': ziti/v2}}
 installations:
   local: (?:the client)?
+  packaged: journal
   targets:
     - {component: controller, run-on: the controller, commands: ctl}
     - {component: router, run-on: the router, commands: rtr}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
@@ -203,10 +204,20 @@ func (a *stepAdapter) targetInstallation(
 	case isOnlyWindows && a.detector.IsLocal(on.Place) && runsOnDesktop:
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
 	case needsServer && a.given.All.IsDesktop():
+	case kind == "" && a.detector.PresumesPackage(command) && a.areInstalledAlike():
+		return a.installations[a.nodes[0].Name].WithoutProgramName(), ""
 	case kind != "" || one || a.detector.PresumesPackage(command):
 		return a.given.All, ""
 	}
 	return rules.DetectedInstallation{}, ""
+}
+
+// areInstalledAlike reports whether all nodes have one known installation, which is not that of a user's computer.
+func (a *stepAdapter) areInstalledAlike() bool {
+	return len(a.nodes) > 0 && generic.Every(a.nodes, func(n diagnosis.Node) bool {
+		in := a.installations[n.Name]
+		return in.ID() != "" && !in.IsDesktop() && in.ID() == a.installations[a.nodes[0].Name].ID()
+	})
 }
 
 func (a *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {

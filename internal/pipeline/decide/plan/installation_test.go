@@ -35,6 +35,8 @@ func TestTargetInstallation(t *testing.T) {
 		{"or a router", target(windows, "rtr restart", ""), ""},
 		{"the ziti CLI runs anywhere", target(windows, "ziti ctl", ""), "windows"},
 		{"a router's built-in tunneler", target(router, "rtr restart", "the tunneler"), "docker"},
+		{"a package's command that names no component", target(router, "journal", "each host"), "docker"},
+		{"if the nodes differ", target(router+"; up 1", "journal", "each host"), ""},
 		{"another tunneler", target(router, "ls", "the tunneler"), ""},
 	})
 }
@@ -61,8 +63,8 @@ func TestAdaptSteps_ChangedCommands(t *testing.T) {
 }
 
 func TestNameInput(t *testing.T) {
-	named := func(in Input, do, command string) []any {
-		d := diagnosis.Diagnosis{Remediation: list(step{Do: do, Command: command})}
+	named := func(in Input, do, command string, before ...step) []any {
+		d := diagnosis.Diagnosis{Remediation: joinComparison(append(before, step{Do: do, Command: command}))}
 		NameInput(&d, in)
 		return each(d.Remediation, func(st step) any { return st.Do + st.Command })
 	}
@@ -70,7 +72,8 @@ func TestNameInput(t *testing.T) {
 	const compare = "zlog new/ --after <logs>"
 	check(t, []row{
 		{"files are compared", named(files, "", compare), "[zlog new/ --after a --after b]"},
-		{"a pipe leaves the operation", named(pipe, "Retry. Export.", compare), "[Retry.]"},
+		{"a pipe leaves the operation", named(pipe, "Wait. Export.", compare, confirm), "[Confirm.]"},
+		{"which files join to the comparison", named(files, "Export.", compare, confirm), "[Confirm. Export.zlog new/ --after a --after b]"},
 		{"or nothing", named(pipe, "Export.", compare), "[]"},
 		{"other commands read it again", named(pipe, "", "zlog dial <logs>"), "[Pipe.zlog dial -]"},
 		{"a logged value is no placeholder", named(files, "", "zlog dial 'x <logs>' <logs>"), "[zlog dial 'x <logs>' a b]"},

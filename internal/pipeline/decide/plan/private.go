@@ -46,9 +46,10 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 		named := rules.ReplaceZlogArguments(st.Command, inputBlank, in.Arguments)
 		switch {
 		case compared != st.Command && in.Transient:
-			if st = withoutComparison(st); st.Do == "" {
+			if st.Retry == "" {
 				continue
 			}
+			st.Do, st.Command, st.Expect = st.Retry, "", ""
 		case in.Arguments == "":
 		case compared != st.Command:
 			st.Command = compared
@@ -58,11 +59,4 @@ func NameInput(d *diagnosis.Diagnosis, in Input) {
 		steps = append(steps, st)
 	}
 	d.Remediation = steps
-}
-
-// withoutComparison leaves a step that calls --after only the operation to retry, if it names one. Its last sentence is
-// the one that introduces the command.
-func withoutComparison(st diagnosis.Step) diagnosis.Step {
-	st.Do, st.Command, st.Expect = st.Do[:strings.LastIndex(st.Do, ". ")+1], "", ""
-	return st
 }

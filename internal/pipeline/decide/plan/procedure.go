@@ -35,10 +35,16 @@ func procedure(
 
 // fitNodeVersion returns the steps that apply to a node. The versions in recipes are those of controllers.
 func fitNodeVersion(steps []diagnosis.Step, s *finding.Scope, node string) []diagnosis.Step {
-	if s.Node(node).Kind != diagnosis.Controller {
-		return steps
+	out, n := steps[:0:0], s.Node(node)
+	showsVersion := n.Kind == diagnosis.Router || n.Version != ""
+	for i, st := range steps {
+		if st.Versions != "" && (n.Kind == diagnosis.Controller || showsVersion && st.Recipe == nil) {
+			out = append(out, fitVersions(steps[i:i+1], []rules.VersionRange{s.PossibleVersions(node)})...)
+		} else {
+			out = append(out, st)
+		}
 	}
-	return fitVersions(steps, []rules.VersionRange{s.PossibleVersions(node)})
+	return out
 }
 
 // fitVersions returns the steps that apply to any of the possible versions.
@@ -50,8 +56,8 @@ func fitVersions(steps []diagnosis.Step, possible []rules.VersionRange) []diagno
 			continue
 		}
 		uncertain := func(r rules.VersionRange) bool { return !versions.Covers(r) }
-		if st.Recipe != nil && !slices.ContainsFunc(possible, uncertain) {
-			st.Versions = "" // the reader of a procedure need not check them at each step
+		if !slices.ContainsFunc(possible, uncertain) {
+			st.Versions = "" // the logs have answered the condition
 		}
 		out = append(out, st)
 	}

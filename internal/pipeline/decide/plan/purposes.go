@@ -75,8 +75,8 @@ func (d *draft) checkForRecurrence() []diagnosis.Step {
 	if st.Purpose != diagnosis.ToCheck || st.Recipe != nil || st.Conditional {
 		return nil
 	}
-	st.Do, st.Purpose = "If it recurs, "+diagnosis.LowerFirstWord(st.Do), diagnosis.ToInvestigate
-	return []diagnosis.Step{st}
+	st.Purpose = diagnosis.ToInvestigate
+	return []diagnosis.Step{st.WithCase("it recurs")}
 }
 
 // namesCause reports whether the answer says what was wrong, and not only what failed.
@@ -129,16 +129,18 @@ func (d *draft) orderForOngoing() {
 		switch {
 		case restoresService(st):
 			restores = append(restores, st)
-		case confirmsPlan(st): // a rule's own follows those of its recipes
-			confirmation = []diagnosis.Step{st}
+		case confirmsPlan(st):
+			confirmation = append(confirmation, st)
 		case d.onlyPrevents(i):
 			prevention = append(prevention, st)
 		default:
 			others = append(others, st)
 		}
 	}
-	if confirmation == nil && d.leads() {
-		confirmation = d.confirmation()
+	if confirmation = joinComparison(confirmation); len(confirmation) > 0 {
+		confirmation = confirmation[len(confirmation)-1:] // a rule's own follows those of its recipes
+	} else if d.leads() {
+		confirmation = joinComparison(d.confirmation())
 	}
 	d.Remediation = append([]diagnosis.Step{}, slices.Concat(restores, others, confirmation, prevention)...)
 }
@@ -196,19 +198,11 @@ func (d *draft) restoreConsequences() {
 			restores = append(restores, generic.Filter(effect.Remediation, restoresService)...)
 		}
 	}
-	if d.cannotStart() { // starting its process again is futile before the repair
+	if d.wouldExitAgain() { // starting its process again is futile before the repair
 		restores = slices.DeleteFunc(restores,
 			func(st diagnosis.Step) bool { return textutil.Intersect(st.RunOn.Hosts, d.Nodes) })
 	}
 	d.prepend(restores...)
-}
-
-// cannotStart reports whether the finding is a fault of a process that was over before it had finished starting.
-func (d *draft) cannotStart() bool {
-	return rules.Layer(d.Layer) == rules.ProcessLayer && slices.ContainsFunc(d.Nodes, func(name string) bool {
-		n := d.Finding.Scope.History.Node(name)
-		return n != nil && n.LastLifetime() != nil && n.LastLifetime().NeverRan
-	})
 }
 
 // restoreOnce drops the steps that repeat what has restored the service. Each line about a crash brings such a step.

@@ -131,10 +131,10 @@ func TestSteps_Versions(t *testing.T) {
 		return each(fitNodeVersion(steps, c.Scope, c.Nodes[0]), func(s step) any { return s.Do + s.Versions })
 	}
 	check(t, []row{
-		{"an old controller", fitted("failed 0 version=v1.6.0"), "[old<2.0.0]"},
+		{"an old controller", fitted("failed 0 version=v1.6.0"), "[old]"},
 		{"a recipe omits a settled version", fitted("failed 0 version=v2.0.0"), "[new]"},
 		{"an unknown version", fitted("failed 0"), "[old<2.0.0 new>=2.0.0]"},
-		{"a router's version does not count", fitted("failed@r1 0 version=v2.0.0"), "[old<2.0.0 new>=2.0.0]"},
+		{"a router's version does not count in a recipe", fitted("failed@r1 0 version=v1.6.0"), "[old new>=2.0.0]"},
 		{"each node has its versions", len(possibleVersions(linked("failed 0; failed@c2 0"))), 2},
 	})
 }

@@ -47,11 +47,7 @@ func (d *draft) deferDestructiveSteps() {
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
-		if st.Conditional {
-			st.Do = textutil.AppendSentence(st.Do, "Do this only if the diagnosis is confirmed.")
-		} else {
-			st.Do = "If confirmed, " + diagnosis.LowerFirstWord(st.Do)
-		}
+		st.Do = textutil.AppendSentence(st.Do, "Do this only if the diagnosis is confirmed.")
 		if st.Command != "" && !st.ReadOnly && !isReference {
 			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
 			st.Command, st.Write, st.Expect = showCommand+d.sourceOfRepair(), "", ""

@@ -1,0 +1,56 @@
+package plan
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/rules"
+)
+
+// hasCrashed reports whether the log of one of the nodes ends in a crash.
+func (d *draft) hasCrashed() bool {
+	return d.hasNode(func(n diagnosis.Node) bool { return n.State == diagnosis.MemberCrashed || n.CrashLoop != nil })
+}
+
+// isExit reports whether that crash is the fault. After any other fault, a process can stay up and still not work.
+func (d *draft) isExit() bool {
+	isOfProcess := rules.Layer(d.Layer) == rules.ProcessLayer
+	return d.hasCrashed() && (isOfProcess || d.hasNode(d.neverRan) || d.hasNode(d.hasCrashLine))
+}
+
+// wouldExitAgain reports whether starting the process is futile before the repair: it was over before it had finished
+// starting, or a known bug keeps crashing it.
+func (d *draft) wouldExitAgain() bool {
+	if d.Defect == nil {
+		return rules.Layer(d.Layer) == rules.ProcessLayer && d.hasNode(d.neverRan)
+	}
+	return d.isExit() && d.hasNode(func(n diagnosis.Node) bool { return n.CrashLoop != nil || d.neverRan(n) })
+}
+
+// hasNode reports whether one of the finding's nodes passes a test.
+func (d *draft) hasNode(passes func(diagnosis.Node) bool) bool {
+	return slices.ContainsFunc(d.nodes, func(n diagnosis.Node) bool {
+		return slices.Contains(d.Nodes, n.Name) && passes(n)
+	})
+}
+
+func (d *draft) neverRan(node diagnosis.Node) bool {
+	n := d.Finding.Scope.History.Node(node.Name)
+	return n != nil && n.LastLifetime() != nil && n.LastLifetime().NeverRan
+}
+
+// hasCrashLine reports whether one of the finding's own lines reports a crash of a node.
+func (d *draft) hasCrashLine(node diagnosis.Node) bool {
+	n := d.Finding.Scope.History.Node(node.Name)
+	if n == nil {
+		return false
+	}
+	reports := map[event.Position]bool{}
+	for _, run := range n.Lifetimes {
+		if first := run.CrashLine(); first != nil {
+			reports[first.Position()], reports[run.Ended.Line.Position()] = true, true
+		}
+	}
+	return slices.ContainsFunc(d.Finding.AllLines(), func(m *event.Match) bool { return reports[m.Position()] })
+}
