@@ -24,6 +24,8 @@ signatures:
       - {id: maybe-router, if: {text: [etc/router/bootstrap.bash, Bootstrap exited]}}
     steps:
       - check: Find the error before `Something went wrong.` in the terminal. The `Output` file does not contain it.
+        expect: >-
+          an invalid answer, which you can correct in the answers file. Pass any other error to zlog for its repair.
       - repair: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
           `controller`. The script keeps an existing config.yml, so correct a wrong address there too.
@@ -72,9 +74,10 @@ signatures:
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` in the container's environment to a stable address that clients and other
           routers can reach, and recreate the container.
         for: must-set
-      - repair: >-
-          Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. Use a stable address that
-          clients and other routers can reach. The token can be the absolute path to the `.jwt` file.
+      - repair: Add these lines to an answers file. Use a stable address that clients and other routers can reach.
+        write: |
+          ZITI_ROUTER_ADVERTISED_ADDRESS=<address>
+          ZITI_ENROLL_TOKEN=<absolute-path-of-the-jwt-file>
         run-on: the host
         for: not must-set
       - repair: >-
@@ -82,6 +85,13 @@ signatures:
         command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
         run-on: the host
         for: not must-set
+      - repair: Enable and start the router.
+        command: '@enable ziti-router'
+        run-on: the host
+        for: not must-set
+      - confirm: Confirm that the router is online.
+        command: ziti edge list edge-routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: router-start-without-identity
     title: Router has no identity or enrollment token
@@ -122,6 +132,9 @@ signatures:
         command: |-
           helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router \
             --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt=router.jwt
+      - confirm: Confirm that the router is online.
+        command: ziti edge list edge-routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: container-config-missing
     title: Config file is missing and ZITI_BOOTSTRAP_CONFIG is not enabled
@@ -141,16 +154,22 @@ signatures:
     steps:
       - check: Check where the config is mounted.
         command: docker inspect {.container} | grep -E '"(Source|Destination)"'
+        expect: the volume with config.yml as the `Source` of /ziti-controller or /ziti-router.
         run-on: the container host
       - case: the configuration is in another volume
-        repair: Mount the correct volume and start the container.
-        command: docker compose up -d
-        run-on: the container host
+        repair: Name that volume under `volumes` in the Compose file.
       - case: this is a new installation
-        repair: Set `ZITI_BOOTSTRAP_CONFIG=true`.
+        repair: Set `ZITI_BOOTSTRAP_CONFIG=true` in the container's environment.
         warning: >-
           do not do this if the volume is empty by mistake; a controller would start as a new, empty network that no
           router or client trusts.
+      - repair: Start the container.
+        command: docker compose up -d
+        run-on: the container host
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
+        run-on: the container host
 
   - id: controller-ca-half-there
     title: Controller's signing certificate or its key is missing
@@ -173,14 +192,20 @@ signatures:
         command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
         run-on: the controller's host
       - case: the controller has been in use
-        repair: Restore that file from a backup.
+        repair: Restore that file and config.yml from a backup, and start the controller.
+        command: '@restore-owner ziti-controller && @start ziti-controller'
         run-on: the controller's host
         warning: >-
           do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
           the original pair.
       - case: no router or client has ever enrolled
         repair: Move `pki` and any config.yml aside and rerun the bootstrap.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && mv -T pki pki.old && { [ ! -e config.yml ] || mv -n config.yml pki.old/; }' && sudo /opt/openziti/etc/controller/bootstrap.bash
+        command: |-
+          sudo sh -c '
+            cd /var/lib/ziti-controller &&
+            mv -T pki pki.old &&
+            { [ ! -e config.yml ] || mv -n config.yml pki.old/; }' &&
+          sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
         warning: >-
           this permanently locks out anything enrolled with the old CA. Keep `pki.old`, and choose another name if it
@@ -202,13 +227,18 @@ signatures:
       - cause: '`ZITI_BOOTSTRAP_ENROLLMENT` is not `true`.'
         check: run `grep ENROLLMENT /opt/openziti/etc/router/service.env`.
     steps:
-      - repair: Unless the variable is `force`, which enrolls despite this message, enroll the router manually.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+      - repair: >-
+          Unless `ZITI_BOOTSTRAP_ENROLLMENT` is `force`, which enrolls despite this message, save the router's token as
+          router.jwt and enroll with it.
+        command: '@enroll-router "$PWD/router.jwt"'
         run-on: the router's host
         warning: this overwrites the router's certificate files, so never run it on a working router.
       - repair: Make the service user the owner of the new files, and start the router.
         command: '@restore-owner ziti-router && @start ziti-router'
         run-on: the router's host
+      - confirm: Confirm that the router is online.
+        command: ziti edge list edge-routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: console-files-missing
     title: Ziti Admin Console is not installed
@@ -273,10 +303,16 @@ signatures:
     steps:
       - investigate: Read the renewal service's log.
         command: sudo journalctl -u ziti-controller-cert-renewal -n 50 --no-pager
+        expect: '`permission denied`, a missing file or `no space left on device`.'
         run-on: the controller's host
-      - repair: If another user owns the PKI files, return them to the service user.
+      - case: permission was denied
+        repair: Return the PKI files to the service user.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki
         run-on: the controller's host
+      - case: the signing key is missing
+        repair: Copy it back to the path in the error, from a backup. A new key would not match.
+      - case: the disk is full
+        repair: Free space on the volume that holds /var/lib, or enlarge it.
       - repair: Rerun the renewal.
         command: sudo systemctl start ziti-controller-cert-renewal.service
         run-on: the controller's host

@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: container-killed-for-memory
     title: Container was OOM-killed
+    resolved-headline: Container was OOM-killed and has restarted
     category: deployment
     severity: critical
     program: deployment
@@ -15,16 +16,21 @@ signatures:
     meaning: >-
       The process exceeded the container's memory limit or the host's memory, and the kernel killed it. All of its
       connections dropped.
+    resolved-meaning: >-
+      The process exceeded the container's memory limit or the host's memory, and the kernel killed it. Its connections
+      dropped.
     causes:
       - cause: The container's memory limit is too low.
         check: see its limit in `docker stats --no-stream`.
       - cause: The process is leaking memory.
         check: track `docker stats --no-stream` over several days.
     steps:
-      - check: Check that the container has restarted and how much memory it uses.
-        command: docker ps; docker stats --no-stream
+      - check: Check the container's memory use and limit.
+        command: docker stats --no-stream
+        expect: a LIMIT below the host's memory if the container has its own. Usage that only grows suggests a leak.
         run-on: the host
-      - prevent: Raise or remove the service's `mem_limit`, then recreate the container.
+      - prevent: >-
+          Raise the service's `mem_limit` or, if it has none, add memory to the host. Then recreate the container.
         command: docker compose up -d
         run-on: the host, in the Compose file's directory
         warning: recreating the container drops its connections and deletes any data that is not in a volume.
@@ -35,6 +41,7 @@ signatures:
 
   - id: container-killed
     title: Container was killed with SIGKILL (exit code 137)
+    resolved-headline: Container was killed with SIGKILL (exit code 137) and has restarted
     category: deployment
     severity: error
     program: deployment
@@ -47,18 +54,24 @@ signatures:
     capture:
       container: {field: msg, regex: '[ (]name=([\w.-]+)'}
     meaning: The process was terminated externally, with no chance to shut down cleanly.
+    resolved-meaning: The process was terminated externally, and its connections dropped without a clean shutdown.
     causes:
       - cause: The host ran out of memory.
         check: run `sudo journalctl -k | grep -i 'out of memory'`.
       - cause: The process did not exit within 10 seconds of a stop request.
         check: a `container kill` event comes just before.
     steps:
-      - investigate: Read the end of the container's log.
-        command: docker logs --tail 50 {container}
+      - investigate: Check the kernel log for an OOM kill.
+        command: sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'
+        expect: a `Killed process` line at that time. Without one, a user or a stop timeout probably sent the signal.
         run-on: the host
+      - case: the OOM killer ended the process
+        prevent: Raise the service's `mem_limit` in the Compose file, or add memory to the host.
+      - case: the container was being stopped
+        prevent: Raise the service's `stop_grace_period` in the Compose file.
       - confirm: Confirm that the container is running again.
         command: docker ps -a
-        expect: a STATUS of `Up`, with a time that keeps growing.
+        expect: a STATUS of `Up`. Otherwise, start it with `docker start <container>`.
         run-on: the host
 
   - id: container-started
@@ -101,7 +114,7 @@ signatures:
         command: docker logs --tail 50 {container}
         expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the host
-      - confirm: Confirm that the container stays up.
+      - confirm: After that repair, confirm that the container stays up.
         command: docker ps -a
         expect: the status `Up` after a minute.
         run-on: the host

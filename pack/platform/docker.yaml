@@ -235,6 +235,10 @@ signatures:
       - repair: Put the correct file at that path and start the container.
         command: docker compose up -d
         run-on: the container host
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
+        run-on: the container host
 
   - id: container-without-tun-device
     title: Tunneler container cannot start without /dev/net/tun
@@ -252,14 +256,21 @@ signatures:
         check: run `systemd-detect-virt`.
     steps:
       - case: the container only hosts services
-        repair: Use the `openziti/ziti-host` image, which needs no TUN device.
+        repair: Switch to the `openziti/ziti-host` image, and remove /dev/net/tun from the service's `devices`.
         run-on: the container host
       - case: otherwise
-        repair: Load the `tun` module and start the container.
-        command: sudo modprobe tun && docker compose up -d
+        repair: Load the `tun` module, now and at every boot.
+        command: |-
+          sudo modprobe tun &&
+          echo tun | sudo tee /etc/modules-load.d/tun.conf
+        expect: '`tun`. An LXC container cannot load modules, so its host must pass /dev/net/tun through instead.'
         run-on: the container host
-      - prevent: If you loaded the `tun` module, configure it to load at boot.
-        command: echo tun | sudo tee /etc/modules-load.d/tun.conf
+      - repair: Start the container.
+        command: docker compose up -d
+        run-on: the container host
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
         run-on: the container host
 
   - id: container-unhealthy-blocks-others
@@ -280,8 +291,9 @@ signatures:
     steps:
       - investigate: Check the unhealthy container's status and log.
         command: docker compose ps; docker logs --tail 50 {.container}
+        expect: '`healthy` if startup was only slow. Otherwise, pass the log lines to zlog for their repair.'
         run-on: the container host
-      - repair: Rerun Compose once the container is healthy, fixing any logged errors first.
+      - repair: Once the container is healthy, rerun Compose to start the others.
         command: docker compose up -d
         run-on: the container host
         warning: do not run `docker compose down -v`; it deletes all data and certificates.
@@ -304,8 +316,9 @@ signatures:
         command: docker compose logs {.service}
         expect: an error just before the exit. Pass those lines to zlog for its repair.
         run-on: the container host
-      - repair: Fix the error and rerun Compose.
+      - repair: After that repair, rerun Compose.
         command: docker compose up -d
+        expect: every container started, with no `didn't complete successfully`.
         run-on: the container host
 
   - id: docker-not-reachable
@@ -328,13 +341,16 @@ signatures:
         if: {not-text: [permission denied]}
       - {id: denied, if: {text: [permission denied]}}
     steps:
-      - repair: Retry with `sudo`.
-        command: sudo docker ps
-        run-on: the container host
-      - repair: If the daemon is not running, start it.
+      - repair: Start the Docker daemon.
         command: sudo systemctl start docker
         run-on: the container host
         for: not denied
+      - repair: Put `sudo` before your `docker` commands.
+        for: denied
+      - confirm: Confirm that the daemon responds.
+        command: sudo docker ps
+        expect: a list of containers.
+        run-on: the container host
 
   - id: container-name-taken
     title: Container name is already in use
@@ -410,6 +426,7 @@ signatures:
     steps:
       - check: List the images that the Compose file uses.
         command: docker compose config --images
+        expect: names and tags that exist in the registry. A private registry also needs `docker login <registry>`.
         run-on: the container host
       - repair: >-
           Correct the tag and name (`openziti/ziti-controller`, `openziti/ziti-router`, `openziti/ziti-edge-tunnel` or
@@ -417,6 +434,10 @@ signatures:
         command: docker compose up -d
         run-on: the container host
         warning: do not downgrade a controller; an older version cannot open the newer database.
+      - confirm: Confirm that the container stays up.
+        command: docker compose ps -a
+        expect: the status `Up` after a minute.
+        run-on: the container host
 
   - id: docker-networks-used-up
     title: Docker has run out of network address pools
@@ -437,6 +458,7 @@ signatures:
     steps:
       - check: List Docker networks and host routes.
         command: 'docker network ls; @show-routes'
+        expect: about 30 networks if they have used up the ranges, or a VPN's routes that cover 172.16.0.0/12.
         run-on: the container host
       - case: networks from earlier projects are using the ranges
         repair: Remove the unused networks.
@@ -449,6 +471,7 @@ signatures:
       - case: a VPN claims the ranges
         repair: Start the containers before it, or set a free `subnet` in the Compose file.
         run-on: the container host
+      - confirm: Rerun Compose, and confirm that it creates the network and starts the containers.
 
   - id: quickstart-containers-failed
     title: Quickstart setup failed

@@ -29,6 +29,9 @@ signatures:
       - {level: [panic], msg: {regex: '^(\S+: line \d+: +\d+ +|\[\d+\][ +\d-]+|zsh: )?[Kk]illed\b'}, hint: illed}
     effect: service-exited
     meaning: The shell that ran the process reported SIGKILL. All of the process's connections dropped.
+    resolved-meaning: >-
+      SIGKILL comes from the OOM killer, a supervisor or a user. The process's connections dropped without a clean
+      shutdown.
     causes:
       - cause: The host or the container ran out of memory.
         check: the kernel log would show an OOM kill at that time.
@@ -45,6 +48,10 @@ signatures:
           a `Killed process` line that names the process. Without one, a user or a supervisor probably sent the
           signal.
         run-on: the host
+      - case: the OOM killer ended the process
+        prevent: Add memory, or raise the service's `MemoryMax` or the container's limit.
+      - case: otherwise
+        prevent: Correct the stop timeout, probe or script that killed it.
     samples:
       match:
         - '/entrypoint.sh: line 12:     7 Killed                  ziti router run config.yml'

@@ -29,6 +29,9 @@ signatures:
         - {field: frames, regex: (github\.com/openziti/sdk-golang/), text: 'https://github.com/openziti/sdk-golang/issues'}
     meaning: >-
       The panic occurred in {crash.function|the first OpenZiti function below `panic:`}.
+    resolved-meaning: >-
+      The panic occurred in {crash.function|the first OpenZiti function below `panic:`}. The process exited, which
+      dropped its connections.
     causes:
       - The process hit a bug, which may be fixed in a later version.
     steps:
@@ -143,7 +146,9 @@ signatures:
       - cause: The setting in square brackets is missing.
         if: {text: ['] is required', 'must provide [']}
     steps:
-      - repair: Fix the problem in the panic message. For a port conflict, find the process with `ss -ltnp`.
+      - repair: >-
+          Correct the file, port or setting that the panic message names, and start the controller. For a port conflict,
+          find the other process with `ss -ltnp`.
         recipe: inner-error
     samples:
       match:
@@ -192,6 +197,7 @@ signatures:
 
   - id: panic-logged
     title: Process exited after logging a panic-level error
+    resolved-headline: Process exited after logging a panic-level error and has restarted
     category: process
     severity: critical
     symptom: true
@@ -201,10 +207,12 @@ signatures:
     meaning: >-
       The address after `panic:` is meaningless. The reason for the exit (status 2) is in the `msg` and `error` fields
       of the preceding line.
+    resolved-meaning: >-
+      The process exited with status 2. The reason is in the `msg` and `error` fields of the line before `panic:`.
     causes:
       - The error in the preceding line was fatal; at startup, it usually concerns the database or Raft files.
     steps:
-      - repair: Fix the error in the preceding line.
+      - repair: Pass the line before `panic:` to `zlog explain`, apply its repair, and start the process.
         recipe: inner-error
     samples:
       match:
@@ -249,6 +257,7 @@ signatures:
     steps:
       - investigate: Check the kernel log for disk errors.
         command: sudo dmesg | tail -50
+        expect: no `I/O error`. Otherwise, repair or replace the disk first.
         run-on: the controller's host
       - repair: Back up the data directory, then restart the controller.
       - check: If the crash recurs in a cluster, check that the other members have a leader.
@@ -326,6 +335,7 @@ signatures:
     meaning: >-
       Raft replays the entry at every startup, so the crash is likely to recur. Other members may crash at the same
       index.
+    resolved-meaning: The controller exited while it applied the entry. Raft replayed that entry at the next startup.
     causes:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.
@@ -334,12 +344,14 @@ signatures:
         command: '@cluster list'
         expect: one row with true in the LEADER column.
         run-on: another member
-      - repair: If they have a leader and only this controller crashes, reset it and rejoin it.
+      - case: every member crashes at the same index
+        repair: Keep their data, upgrade them all to the same later version, and report the stack trace.
+      - case: they have a leader and only this controller crashes
+        repair: Reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
-      - prevent: If every member crashes at the same index, keep the data, upgrade and report the stack trace.
     samples:
       match:
         - |-
@@ -375,7 +387,13 @@ signatures:
       - '`raft.db` or the snapshots are missing, mismatched or corrupt, if the panic recurs at every startup.'
       - The disk is full or failing, if storage errors come just before the panic.
     steps:
-      - investigate: Look for storage errors just before the panic, and fix any disk problem.
+      - investigate: Check for a full or failing disk.
+        command: df -h; sudo dmesg | grep -i 'i/o error'
+        expect: free space and no I/O errors. Otherwise, free space or repair the disk first.
+        run-on: the controller's host
+      - repair: If the controller is still down, start it.
+        command: '@start ziti-controller'
+        run-on: the controller's host
       - check: If the panic recurs on a healthy disk, check that the other members have a leader.
         command: '@cluster list'
         expect: one row with true in the LEADER column.

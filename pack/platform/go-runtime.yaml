@@ -51,15 +51,25 @@ signatures:
         - {field: frames, regex: (github\.com/openziti/sdk-golang/), text: 'https://github.com/openziti/sdk-golang/issues'}
     meaning: >-
       The Go runtime stopped the process in {crash.function|the first OpenZiti function below `fatal error:`}.
+    resolved-meaning: >-
+      The Go runtime stopped the process in {crash.function|the first OpenZiti function below `fatal error:`}, which
+      dropped its connections.
     causes:
       - cause: A bug caused concurrent access to a map.
         if: {text: [concurrent map]}
       - cause: A bug deadlocked every goroutine.
         if: {text: [all goroutines are asleep]}
-      - cause: A memory-mapped file was unreadable because of a disk error, a full disk or truncation.
+      - id: unreadable-file
+        cause: A memory-mapped file was unreadable because of a disk error, a full disk or truncation.
         if: {text: [fault]}
-    remedy: >-
-      Restart the process. For a fault, check disk health and free space; otherwise upgrade or report the stack trace.
+    steps:
+      - investigate: Check for a full or failing disk.
+        command: df -h; sudo dmesg | grep -i 'i/o error'
+        expect: free space and no I/O errors. Otherwise, free space or repair the disk first.
+        run-on: the affected host
+        for: unreadable-file
+      - recipe: recipe-after-crash
+        with: {function: "{crash.called}"}
     samples:
       match:
         - |-
@@ -99,9 +109,15 @@ signatures:
     causes:
       - The memory limit is too low for this network.
       - The process is leaking memory, if usage grows steadily over days.
-    remedy: >-
-      Raise the limit. To find a leak, compare `ziti agent pprof-heap` profiles taken hours apart. Check for OOM kills
-      with `journalctl -k | grep -i oom`.
+    steps:
+      - check: Check the service's memory limits.
+        command: systemctl show {.unit|the systemd unit, such as ziti-router} -p LimitAS -p MemoryMax
+        expect: '`infinity` for a limit that is not set.'
+        run-on: the affected host
+      - repair: >-
+          Raise any limit with `sudo systemctl edit <unit>`, or else add memory to the host. Then start the process.
+      - prevent: >-
+          If its memory use keeps growing, report a leak with two `ziti agent pprof-heap` profiles taken hours apart.
     samples:
       match:
         - |-
@@ -143,13 +159,20 @@ signatures:
     capture:
       signal: [{field: msg, regex: '^(SIG[A-Z]+): '}]
     meaning: >-
-      A signal such as SIGQUIT, SIGABRT or SIGSEGV came from another process or from the OS. The Go runtime dumped all
-      goroutines and exited with status 2.
+      The process received {signal|a fatal signal}, so the Go runtime dumped all goroutines and exited with status 2.
+    resolved-meaning: >-
+      The process received {signal|a fatal signal}, dumped all goroutines and exited, which dropped its connections.
     causes:
       - An operator ran `kill -3` or pressed Ctrl-\ in the terminal.
       - A watchdog killed a process that appeared hung; the dump shows what it was waiting for.
       - The process crashed in native code, if the signal is SIGSEGV, SIGBUS, SIGILL or SIGFPE.
-    remedy: Restart the process. To dump goroutines without stopping it, use `ziti agent stack`.
+    steps:
+      - restore: If the process is still down, start it.
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
+        run-on: the affected host
+      - prevent: >-
+          If it had hung or crashed, upgrade it. If it hangs again, report it with a dump from `ziti agent stack`, which
+          leaves the process running.
     samples:
       match:
         - |-
@@ -299,15 +322,19 @@ signatures:
       - {text: worker recovering} # the router sync workers log the same kind of stack trace
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty response.
-      The controller recovered.
+      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty response. The
+      controller keeps running, but the same request is likely to fail again.
+    resolved-meaning: >-
+      A request panicked in {crash.function|the function shown in the stack trace} and got an empty response. The
+      controller kept running.
     causes:
       - This type of request triggers a controller bug, which may be fixed in a later version.
     steps:
       - prevent: If the panic recurs, upgrade the controller to the latest version.
       - investigate: >-
-          Search the OpenZiti issues for {crash.called|the first function below the panic} to find a workaround. If
-          there is no match, report the stack trace.
+          If the latest version panics too, search https://github.com/openziti/ziti/issues for `{crash.called|panic
+          caught}` to find a workaround. If there is no match, report the stack trace.
+      - confirm: Repeat the request that failed, and confirm that the controller logs no new panic.
 
   - id: bg-panic
     same-as: panic-in-a-controller-worker

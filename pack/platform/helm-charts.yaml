@@ -23,7 +23,8 @@ signatures:
         if: {text: [invalid cluster mode]}
     steps:
       - case: this is a new installation
-        repair: Set `cluster.mode` and rerun the command.
+        repair: >-
+          Rerun the command with `--set cluster.mode=standalone`, or with `cluster-init` for a cluster's first member.
       - case: the release exists
         repair: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > saved-values.yaml
@@ -42,7 +43,9 @@ signatures:
         warning: >-
           do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
           restarts the controller and removes any cert-manager and trust-manager that chart version 1 bundled.
-      - repair: After an upgrade to chart version 3, restart the controller and routers. See `chart-pki-notice`.
+      - repair: >-
+          After an upgrade to chart version 3, restart the controller and routers, as `zlog rules show chart-pki-notice`
+          describes.
 
   - id: chart-cluster-values-missing
     title: Controller Helm chart is missing a required cluster value
@@ -111,8 +114,10 @@ signatures:
       - {id: ziti-identity, if: {text: [zitiIdentity]}}
       - {id: enrollment-jwt-secret, if: {text: [enrollmentJwtSecretName]}}
     steps:
-      - repair: Create an identity and pass its JWT to the tunneler chart, along with your other values.
-        command: ziti edge create identity {.name|a name for the identity} -o {.name|a name for the identity}.jwt && helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-edge-tunnel --set-file zitiEnrollToken={.name|a name for the identity}.jwt
+      - repair: Unless you already have its JWT, create an identity.
+        command: ziti edge create identity {.name|a name for the identity} -o identity.jwt
+        for: ziti-identity
+      - repair: Repeat the Helm command with `--set-file zitiEnrollToken=identity.jwt` added.
         for: ziti-identity
       - repair: >-
           Store the router's JWT in a secret under the key `enrollmentJwt`, and name it in `enrollmentJwtSecretName`.
@@ -203,10 +208,15 @@ signatures:
         command: helm pull openziti/ziti-controller --untar
       - case: the controller chart installed it
         repair: Run the script with the names and namespaces of the new releases.
-        command: CM_NAMESPACE=cert-manager CM_RELEASE_NAME=cert-manager TM_NAMESPACE=cert-manager TM_RELEASE_NAME=trust-manager ZITI_NAMESPACE={.namespace} bash ziti-controller/files/chown-cert-manager.bash
+        command: |-
+          CM_NAMESPACE=cert-manager CM_RELEASE_NAME=cert-manager \
+            TM_NAMESPACE=cert-manager TM_RELEASE_NAME=trust-manager \
+            ZITI_NAMESPACE={.namespace} bash ziti-controller/files/chown-cert-manager.bash
         run-on: a host with kubectl access
       - case: the controller chart installed it
-        repair: Install cert-manager and trust-manager under those names.
+        repair: >-
+          Install cert-manager and trust-manager under those names, as `zlog rules show chart-needs-cert-manager`
+          describes.
 
   - id: certificate-helper-not-ready
     title: cert-manager or trust-manager webhook is not responding
@@ -230,7 +240,9 @@ signatures:
     steps:
       - repair: Wait for the deployments to become available.
         command: kubectl -n cert-manager wait --for=condition=Available deployment --all --timeout=180s
+        expect: '`condition met` for each. Otherwise, `kubectl -n cert-manager describe pods` shows why.'
       - repair: Rerun the Helm command, with `upgrade --install` in place of `install`.
+        expect: '`deployed`. If the webhook still times out, a firewall is blocking the control plane from its pod.'
 
   - id: trusted-certificates-not-distributed
     title: Pod is waiting for the ctrl-plane-cas ConfigMap
@@ -257,8 +269,11 @@ signatures:
           references a different controller.
         check: run `kubectl get namespace --show-labels`.
     steps:
-      - check: Check the status of the Bundle. If trust-manager is not installed, see `chart-needs-cert-manager`.
+      - check: Check the status of the Bundle.
         command: kubectl describe bundles.trust.cert-manager.io
+        expect: >-
+          `source was not found` if the trust namespace is not the controller's, or a certificate is not issued yet. If
+          the resource type is unknown, follow `zlog rules show chart-needs-cert-manager`.
       - case: the trust namespace is wrong
         repair: Correct it, keeping the chart version shown by `helm -n cert-manager list`.
         command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the chart version} --reuse-values --set app.trust.namespace={.namespace}
@@ -291,12 +306,14 @@ signatures:
       - cause: cert-manager has not issued the certificate yet.
         check: run `kubectl -n <namespace> get certificate`.
     steps:
-      - check: >-
-          Compare the trust namespace with the controller's. If they differ, see
-          `trusted-certificates-not-distributed`.
-        command: kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace; kubectl get secret -A | grep edge-signer-secret
-      - check: If they match, find out why the certificate is not ready.
+      - check: Compare the trust namespace with that of the controller's secret.
+        command: |-
+          kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace;
+          kubectl get secret -A | grep edge-signer-secret
+        expect: the same namespace twice. If they differ, follow `zlog rules show trusted-certificates-not-distributed`.
+      - check: If the secret is not listed, find out why its certificate is not ready.
         command: kubectl -n {.namespace} describe certificate
+        expect: the reason under `Conditions`. Pass it to `zlog explain` for its repair.
 
   - id: certificate-secret-not-there
     title: Controller pod is waiting for a certificate secret
@@ -320,9 +337,10 @@ signatures:
     steps:
       - check: Find the certificates that are not ready.
         command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate
-      - check: Check the cert-manager pods, and fix any that are not running.
+        expect: False under READY. If an issuer is not ready, see `zlog rules show certificate-issuer-not-usable`.
+      - check: Check that cert-manager is running.
         command: kubectl -n cert-manager get pods
-        expect: '`Running`, with every container ready.'
+        expect: '`Running`, with every container ready. Otherwise, `kubectl -n cert-manager describe pods` shows why.'
         warning: >-
           do not delete secrets to start over. Without `edge-root-secret` or `edge-signer-secret`, enrolled routers
           and clients may stop trusting the controller.
@@ -355,6 +373,7 @@ signatures:
     steps:
       - check: Find out which issuer is not ready and why.
         command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer
+        expect: the reason under `Conditions`. Just after an installation, the issuers become ready within minutes.
       - repair: If this is a joining member, install it in the namespace of the first member's Issuer.
         for: issuer-not-found
       - repair: >-
@@ -364,6 +383,9 @@ signatures:
         warning: >-
           never apply the whole backup; it would restore old passwords and Helm state. If cert-manager generates a new
           root or signer instead, enrolled routers and clients may stop trusting the controller.
+      - confirm: Confirm that the issuers and certificates are ready.
+        command: kubectl -n {.namespace} get issuer,certificate
+        expect: True in every READY column.
 
   - id: certificate-being-issued
     title: cert-manager is issuing a new certificate

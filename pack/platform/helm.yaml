@@ -50,6 +50,8 @@ signatures:
     steps:
       - check: Find the pod that is not ready and read its events.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} get events --sort-by=.lastTimestamp
+        expect: >-
+          every pod ready if the rollout was only slow. Otherwise, pass the Warning events to zlog for their repair.
       - repair: >-
           Rerun the Helm command once all pods are ready, so that the release is marked as deployed. Use `upgrade` in
           place of `install`.
@@ -138,10 +140,14 @@ signatures:
         for: no-kubeconfig
       - check: Check that the controller is listening, and on which address.
         command: '@show-port 1280'
+        expect: a `ziti` process on the address that you used. If nothing is listed, start the controller.
         run-on: the controller's host
         for: controller-down
       - check: If the command was `kubectl` or `helm`, check its current context.
         command: kubectl config current-context; kubectl get nodes
+        expect: >-
+          the intended cluster and its nodes. Select another with `kubectl config use-context <name>`. If the right one
+          does not respond, start it or connect to its VPN.
 
   - id: helm-hook-failed
     title: Helm post-install or post-upgrade hook failed
@@ -165,8 +171,11 @@ signatures:
       - repair: Back up the secrets, which may still hold the identity.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
         warning: protect this file; it contains private keys.
-      - investigate: Find the hook's job.
+        for: any
+      - check: Find the hook's job.
         command: kubectl -n {.namespace} get jobs,pods
-      - investigate: Read the hook job's log.
+        if: {unknown: job}
+      - check: Read the hook job's log.
         command: kubectl -n {.namespace} logs job/{job} --all-containers --ignore-errors
-      - repair: Fix the error and rerun the command. Use `upgrade` in place of `install`.
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
+      - repair: If you have repaired what the job reported, rerun the command. Use `upgrade` in place of `install`.

@@ -89,6 +89,10 @@ signatures:
         repair: Load the image onto the node manually or roll back.
         command: helm -n {.namespace} rollback {.release|the Helm release}
         warning: roll back only the tunneler's release; a rolled-back controller may not open its database.
+      - case: the error is `toomanyrequests`
+        repair: Wait, or set a pull secret as `zlog rules show image-source-limits-downloads` describes.
+      - case: otherwise
+        repair: Restore the node's DNS and its HTTPS access to the registry. Kubernetes retries the pull.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.
@@ -112,8 +116,9 @@ signatures:
       - cause: The process is leaking memory.
         check: track `kubectl top pod` over several days.
     steps:
-      - check: Compare the pod's memory use with its limit.
-        command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits; kubectl -n {.namespace} top pod {.pod}
+      - check: Look up the pod's memory limit.
+        command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits
+        expect: a `memory` limit. Without one, the node itself ran out of memory and needs more.
       - prevent: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
         warning: replacing the pod drops its connections.
@@ -164,6 +169,8 @@ signatures:
         risky: true
       - case: a multi-node tunneler has no `ReadWriteMany` storage
         repair: Supply an enrolled identity with `secret.existingSecretName`, which disables certificate renewal.
+      - case: the storage provider is out of capacity
+        repair: Add capacity or raise the quota. Kubernetes retries the claim.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.
@@ -203,7 +210,10 @@ signatures:
         expect: a second pod of the deployment. If its node is `NotReady`, find out whether the node is powered off.
       - case: the old pod is still running
         repair: Scale its deployment to 0 and back. A deleted pod would be recreated.
-        command: kubectl -n {.namespace} scale --replicas=0 deployment/{.deployment|the deployment name} && kubectl -n {.namespace} wait --for=delete pod/{.old-pod} --timeout=120s; kubectl -n {.namespace} scale --replicas=1 deployment/{.deployment|the deployment name}
+        command: |-
+          kubectl -n {.namespace} scale --replicas=0 deployment/{.deployment|the deployment name} &&
+          kubectl -n {.namespace} wait --for=delete pod/{.old-pod} --timeout=120s;
+          kubectl -n {.namespace} scale --replicas=1 deployment/{.deployment|the deployment name}
         warning: this drops connections through that pod.
       - case: you have confirmed that the node is powered off
         repair: Force-delete the old pod.
@@ -229,26 +239,43 @@ signatures:
     retried: {}
     meaning: A pod stays Pending while no node meets its requirements.
     causes:
-      - cause: The nodes have insufficient memory or CPU.
+      - id: no-capacity
+        cause: The nodes have insufficient memory or CPU.
         check: run `kubectl describe nodes | grep -A6 Allocated`.
         if: {text: [Insufficient memory, cpu]}
-      - cause: The volume is in a different zone or on a node that no longer exists.
+      - id: volume-elsewhere
+        cause: The volume is in a different zone or on a node that no longer exists.
         check: run `kubectl get pv -o wide; kubectl get nodes`.
         if: {text: [volume node affinity conflict]}
-      - cause: Another pod is using the same host port.
+      - id: host-port-taken
+        cause: Another pod is using the same host port.
         check: run `kubectl get pods -A -o wide`.
         if: {text: [free ports]}
-      - cause: The pod does not tolerate a node taint.
+      - id: tainted
+        cause: The pod does not tolerate a node taint.
         check: run `kubectl describe node <node> | grep Taint`.
         if: {text: [untolerated taint]}
     steps:
       - check: Read the pod's scheduling events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -10
         expect: a `FailedScheduling` event that says why no node fits.
-      - repair: >-
-          Free capacity or the host port, restore any missing node, or adjust `resources`, `nodeSelector` or
-          `tolerations`.
+      - case: the nodes have too little memory or CPU
+        repair: Add a node, or lower `resources.requests` in the Helm values and upgrade the release.
+        for: no-capacity
+      - case: the volume is on another node
+        repair: Bring back or uncordon a node that fits the volume's `Node Affinity`, which `kubectl describe pv` shows.
         warning: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
+        for: volume-elsewhere
+      - case: the host port is taken
+        repair: >-
+          Move the pod that holds the host port, or choose another port in the Helm values and upgrade the release.
+        for: host-port-taken
+      - case: a taint excludes the pod
+        repair: >-
+          If the pod belongs on those nodes, add the taint to `tolerations` in the Helm values and upgrade the release.
+        for: tainted
+      - case: otherwise
+        repair: Adjust `nodeSelector` or the setting that the event names in the Helm values, and upgrade the release.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.
@@ -317,6 +344,9 @@ signatures:
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
         warning: any pod in this namespace can then take over its node, so run nothing else there.
         risky: true
+      - confirm: Upgrade the release, and confirm that its pod is created.
+        command: kubectl -n {.namespace} get pods
+        expect: STATUS `Running`, with every container counted in READY.
 
   - id: node-port-taken
     title: Kubernetes NodePort is already allocated
@@ -337,6 +367,7 @@ signatures:
         command: kubectl get svc -A | grep -w {port}
       - repair: Choose a different port in the new release's values.
         warning: do not change the Service that clients and routers already use; they would lose connectivity.
+      - confirm: Rerun the Helm command as `upgrade --install`, and confirm that it reports `deployed`.
 
   - id: node-out-of-resources
     title: Pod was evicted because its node is low on resources
@@ -360,6 +391,7 @@ signatures:
       - prevent: Free resources on the node, or reserve them with `resources.requests`.
       - confirm: Confirm that no more pods are evicted.
         command: kubectl -n {.namespace} get events --field-selector reason=Evicted
+        expect: no event since your change.
 
   - id: pod-restarted-by-health-check
     title: Container failed its liveness probe
@@ -386,6 +418,7 @@ signatures:
     steps:
       - investigate: If the container was restarted, read its previous log.
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
+        expect: no error if the process was only slow. Pass any error to zlog for its repair.
       - prevent: >-
           If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
           `resources.limits.cpu`.
@@ -450,7 +483,10 @@ signatures:
         command: kubectl -n {.namespace} get pod {.pod} -o wide
       - check: Check that the network plugin's pod is running on that node.
         command: kubectl get pods --all-namespaces -o wide --field-selector spec.nodeName={.node}
-        expect: '`Running`, with every container ready.'
+        expect: a ready pod of the plugin, such as calico-node, cilium or kube-flannel. Otherwise, its log shows why.
+      - repair: >-
+          If pods start on other nodes, cordon this node with `kubectl cordon <node>`, and restart the pod's deployment.
+        warning: the node accepts no new pods until you run `kubectl uncordon <node>`.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.
@@ -482,11 +518,12 @@ signatures:
     steps:
       - investigate: Read the `cluster-init` container's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
-      - case: the password is wrong
-        repair: Restore it in the secret, base64-encoded (`printf %s <password> | base64`), and restart the pod.
+        expect: "`ziti admin login failed` if the secret's password was not accepted. If it is still working, wait."
+      - repair: >-
+          If the password is wrong, restore `admin-password` in the secret, base64-encoded (`printf %s <password> |
+          base64`).
         command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
-      - case: it failed for another reason
-        repair: Restart the pod to rerun the remaining steps.
+      - repair: Restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop
@@ -518,6 +555,7 @@ signatures:
     steps:
       - investigate: Read the end of the controller's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
+        expect: a startup or a migration in progress, which needs only time. Pass any error to zlog for its repair.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.
@@ -610,11 +648,17 @@ signatures:
       - cause: The two controllers have certificates from different root CAs.
         check: the error mentions `x509` or `bad certificate`.
     steps:
-      - repair: Correct the cause that the error names.
+      - repair: >-
+          Correct the address if it is not the other controller's `advertiseAddress`. Otherwise, pass both controllers'
+          logs to zlog for the repair.
         recipe: inner-error
       - repair: Run the command again. In Kubernetes, restart the pod instead.
         warning: do not initialize the joining controller; that would bootstrap a second cluster.
         for: any
+      - confirm: Confirm that the controller has joined.
+        command: '@cluster list'
+        expect: one leader, and the new member connected.
+        run-on: the leader
     samples:
       match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
 
@@ -636,6 +680,7 @@ signatures:
     steps:
       - investigate: Read the migration job's log. If a different job failed, read its log instead and stop here.
         command: kubectl -n {.namespace} logs job/ziti-controller-migrate -c migrate-runner --tail 50
+        expect: an error just before the exit. Pass those lines to zlog for its repair.
       - check: >-
           Find the last standalone revision and its chart version, and check in the earlier values whether the release
           has ever run as `cluster-init`.

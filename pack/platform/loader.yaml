@@ -127,6 +127,6 @@ signatures:
         for: not yaml-parse-error
       - check: Check the recent events in the release's namespace.
         command: kubectl -n {.namespace|the namespace of the release} get events --sort-by=.lastTimestamp
-        expect: a Warning that names the failing object and the reason.
+        expect: a Warning that names the failing object and the reason. Pass it to `zlog explain` for its repair.
         for: not yaml-parse-error
       - confirm: Rerun the Helm command, and confirm that it reports `deployed`.

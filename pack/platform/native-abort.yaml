@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: native-abort
     title: Process aborted in native code
+    resolved-headline: Process aborted in native code and has restarted
     category: process
     layer: process
     severity: critical
@@ -36,6 +37,8 @@ signatures:
     meaning: >-
       A library detected corrupt memory or a failed assertion, and aborted the process. All of its connections
       dropped.
+    resolved-meaning: >-
+      A library detected corrupt memory or a failed assertion, and aborted the process. Its connections dropped.
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
     steps:

@@ -74,12 +74,12 @@ signatures:
       - repair: Finish the upgrade, keeping your versions of the files.
         command: sudo dpkg --force-confdef --force-confold --configure -a
         run-on: the host
-      - check: Compare each modified file with its `.dpkg-dist` counterpart.
+      - check: List the package's new versions of those files, and copy any new settings into yours.
         command: ls -l /opt/openziti/etc/*/*.dpkg-dist /etc/systemd/system/ziti-*.service.d/*.dpkg-dist
         run-on: the host
       - confirm: Confirm that the service is running.
         command: systemctl status ziti-controller ziti-router
-        expect: running, with no restart since yours.
+        expect: '`active (running)` for the one that is installed. Otherwise, start it.'
         run-on: the host
     see-also: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
 
@@ -102,20 +102,23 @@ signatures:
         check: 'look for `ERROR: could not stop …`, `chown: invalid user` or a full disk.'
       - {id: tunneler, if: {text: [installed ziti-edge-tunnel]}}
     steps:
-      - repair: >-
-          If the output shows that the service could not be stopped, stop it manually. For a router, replace
-          `controller` with `router`.
-        command: '@stop ziti-controller'
+      - repair: If the output shows that the service could not be stopped, stop it manually.
+        command: '@stop {unit|the systemd unit, such as ziti-router}'
         run-on: the host
-        warning: clients cannot authenticate with this controller while it is stopped.
+        warning: clients cannot use this controller or router while it is stopped.
         impact: stop
         member: '{.another}'
         for: not tunneler
       - repair: Rerun the package configuration.
         command: sudo dpkg --configure -a
+        expect: no error. Otherwise, pass the output to zlog for its repair.
         run-on: the host
-      - repair: Start the service and check its status.
-        command: '@start {unit|the systemd unit, such as ziti-router}; @status {unit|the systemd unit, such as ziti-router}'
+      - repair: Start the service.
+        command: '@start {unit|the systemd unit, such as ziti-router}'
+        run-on: the host
+      - confirm: Confirm that the service stays up.
+        command: '@status {unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
         run-on: the host
     see-also: The same failure causes `Failed to determine user credentials` at the next startup.
 
@@ -133,12 +136,16 @@ signatures:
       - cause: The repository's signing key has changed.
     steps:
       - repair: Download the current signing key.
-        command: '@curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg'
+        command: |-
+          @curl -sSLf https://get.openziti.io/tun/package-repos.gpg |
+            sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg &&
+          sudo chmod a+r /usr/share/keyrings/openziti.gpg
         run-on: the host
         risky: true
         for: any
       - repair: Update the package lists.
         command: sudo apt-get update
+        expect: no GPG error.
         run-on: the host
         warning: do not bypass verification with `trusted=yes`; anyone on the network path could then supply packages.
 
@@ -276,14 +283,14 @@ signatures:
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
     capture: # chown must not get a path outside the package's directory
       file: {field: msg, regex: 'JWT file in (/opt/openziti/etc/identities/[^/]+\.jwt)$'}
-    meaning: That identity was not enrolled. Other identities are unaffected.
+    meaning: That identity was not enrolled, but other identities are unaffected.
     causes:
       - id: unreadable
         cause: The tunneler's user cannot read the file.
         check: run `sudo ls -l /opt/openziti/etc/identities`.
         if: {text: [unreadable]}
       - id: skipping-empty
-        cause: The file is empty.
+        cause: The token was never written to the file, as happens when a download or a copy fails.
         if: {text: [skipping empty]}
     steps:
       - repair: Make `ziti` the owner of the JWT file, and restart the tunneler.

@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: native-crash
     title: Process crashed with SIGSEGV or SIGABRT
+    resolved-headline: Process crashed with SIGSEGV or SIGABRT and has restarted
     category: process
     severity: critical
     program: common
@@ -26,6 +27,8 @@ signatures:
       - Process %s (ziti-%s) of user %s dumped core # systemd-coredump
     effect: crashed
     meaning: An invalid memory access or failed assertion terminated the process.
+    resolved-meaning: >-
+      An invalid memory access or failed assertion terminated the process, which dropped its connections.
     causes:
       - cause: The process hit a bug, which may be fixed in a later version.
       - cause: An identity file is corrupt or was copied from another host, if the crash recurs at every startup.
@@ -45,12 +48,15 @@ signatures:
 
   - id: native-crash-stack
     title: Process crashed in native code
+    resolved-headline: Process crashed in native code and has restarted
     category: process
     severity: critical
     when:
       - {msg: {regex: '^#\d+ +(?:0x|\w+ \()'}, level: [error, fatal, panic], frames: {regex: '(?m)^(?:ziti|tlsuv|tunnel|um|uv_mbed)\w*_'}, hint: '#0  '}
     capture: {crash: {shared: crash}}
     meaning: >-
+      An invalid memory access or failed assertion occurred in {crash.function|the function shown in the stack trace}.
+    resolved-meaning: >-
       An invalid memory access or failed assertion occurred in {crash.function|the function shown in the stack trace}.
     causes:
       - The process hit a bug, which may be fixed in a later version.
@@ -262,6 +268,7 @@ signatures:
 
   - id: network-watchdog
     title: Controller's network maintenance loop is stalled
+    resolved-headline: Controller's network maintenance loop was stalled for {duration}
     category: process
     severity: warning
     program: controller
@@ -276,6 +283,8 @@ signatures:
     meaning: >-
       Link cleanup and smart rerouting have not completed in two minutes. After three consecutive failures, the
       watchdog logs a goroutine dump.
+    resolved-meaning: >-
+      Link cleanup and smart rerouting took more than two minutes, so circuits were not moved to better paths.
     causes:
       - cause: The controller's host is overloaded or was paused.
         check: look for a gap in the log and for high CPU or disk load.
@@ -284,9 +293,11 @@ signatures:
     steps:
       - investigate: Check whether `consecutiveFails` is increasing.
         command: "@log-recent ziti-controller 1h | grep 'watchdog interval'"
+        expect: a count that keeps rising if the loop is stuck. One that returns to 1 means that it is only slow.
         run-on: the controller's host
-      - check: Check for high load, a full disk or a recent suspend.
+      - check: Check for high load or a full disk.
         command: uptime; df -h
+        expect: a load below the number of CPUs, and free space. Otherwise, relieve the host first.
         run-on: the controller's host
       - repair: If the count keeps increasing, save a goroutine dump for a bug report. The third failure also logs one.
         command: '@agent stack -t controller > /var/tmp/stack.txt'
@@ -313,6 +324,9 @@ diagnoses:
     severity: critical
     summary: >-
       The panic occurred in {end.crash.function|the function at the top of the stack trace}.
+    resolved-summary: >-
+      The panic occurred in {end.crash.function|the function at the top of the stack trace}. It was probably caused by a
+      bug in {end.product|the program}.
     cause: This is probably a bug in {end.product|the program}.
     causes:
       - {id: zrok, if: {text: [zrok]}}
@@ -352,7 +366,10 @@ diagnoses:
     resolved-headline: '{node} was terminated by {dump.signal} and has restarted'
     kind: fault
     severity: warning
-    summary: '{node} exited after receiving {dump.signal}.'
+    summary: On {dump.signal}, the Go runtime dumps all goroutines and exits without a clean shutdown.
+    resolved-summary: >-
+      {node} dumped its goroutines and exited without a clean shutdown. SIGQUIT and SIGABRT usually come from an
+      operator or a watchdog, whereas other signals indicate a crash.
     cause: SIGQUIT and SIGABRT usually come from an operator or a watchdog. SIGSEGV, SIGBUS and SIGILL indicate a crash.
     remedy:
       - repair: Check whether the process has restarted, and start it if not.
@@ -363,7 +380,7 @@ diagnoses:
       - investigate: >-
           Check the system journal for who sent the signal. For any signal but SIGQUIT or SIGABRT, report the dump as
           a bug instead.
-        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        command: sudo journalctl -S '{incident-start|the start time}'
         expect: a `kill` command run with sudo, a login or a watchdog timeout just before the exit.
         machine: '{node}'
       - prevent: Use `ziti agent stack` for future dumps, which leaves the process running.

@@ -34,13 +34,14 @@ signatures:
     steps:
       - check: Check the mode, owner and SELinux label of the binary.
         command: ls -lLZ {binary|the ExecStart path}
+        expect: '`x` for the service user, and a label without `home`.'
         run-on: the affected host
         for: permission-denied
       - repair: If the mode is wrong, make the binary executable for the service user.
         for: permission-denied
       - repair: Install the build for this host's CPU architecture.
         for: exec-format-error
-      - check: Check that the `ExecStart` path exists.
+      - check: Look up the `ExecStart` path, and check with `ls -l` that it exists.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router} | grep ExecStart
         run-on: the host
         for: not permission-denied or exec-format-error
@@ -50,14 +51,22 @@ signatures:
         run-on: the host
         for: not permission-denied or exec-format-error
       - case: the path is outdated
-        repair: Correct the unit file and start the service.
-        command: sudo systemctl daemon-reload && @start {.unit|the systemd unit, such as ziti-router}
+        repair: Correct `ExecStart` in the unit.
+        command: sudo systemctl edit --full {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         for: not permission-denied or exec-format-error
       - repair: If SELinux blocks the binary, copy it to /usr/local/bin and update `ExecStart`; `mv` keeps its label.
         run-on: the host
         warning: do not disable SELinux; that weakens the whole host.
         for: [not no-such-file or exec-format-error, any]
+      - repair: Start the service.
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
+        run-on: the host
+        for: any
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
+        run-on: the host
 
   - id: program-for-another-processor
     title: Binary or image does not match the host's CPU architecture
@@ -260,8 +269,8 @@ signatures:
         expect: a name such as `lxc` or `docker` in a container.
         run-on: the host
       - check: If it is a Proxmox LXC container, list its features.
-        command: pct config {.ctid|the container ID} | grep features
-        expect: '`nesting=1` if nesting is enabled.'
+        command: pct config {.ctid|the container ID}
+        expect: '`nesting=1` under `features` if nesting is enabled.'
         run-on: the Proxmox host
       - repair: If `nesting` is not among them, enable it, then restart the container.
         command: pct set {.ctid|the container ID} -features {.features|nesting=1 and the existing features}
@@ -270,9 +279,10 @@ signatures:
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
           host, and the restart stops everything in the container.
         risky: true
-      - repair: If the error names a path, create it or remove it from the unit.
-        command: systemctl cat {.unit|the systemd unit, such as ziti-router}
+      - repair: If the error names a missing path, create it, or remove it from the unit.
+        command: sudo systemctl edit --full {.unit|the systemd unit, such as ziti-router}
         run-on: the host
+      - confirm: Start the service, and confirm that it stays up.
     see-also: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
 
   - id: service-may-not-get-privilege
@@ -332,9 +342,15 @@ signatures:
     steps:
       - check: Review the unit and its overrides.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router}
+        expect: >-
+          two `ExecStart` commands with no empty one between them. Otherwise, the journal names the invalid setting.
         run-on: the host
-      - repair: Add an empty `ExecStart=` line above yours, under `[Service]`, or correct the invalid setting.
+      - repair: Correct the override. To replace the command, clear the original first.
         command: sudo systemctl edit {.unit|the systemd unit, such as ziti-router}
+        write: |
+          [Service]
+          ExecStart=
+          ExecStart=<your-command>
         run-on: the host
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
@@ -391,18 +407,20 @@ signatures:
     steps:
       - investigate: Read the preceding ERROR and WARN messages.
         command: '@log-last {.unit|the systemd unit, such as ziti-router} 50'
+        expect: the script's error. Pass those lines to zlog for its repair.
         run-on: the host
       - repair: If enrollment failed, move that `.jwt` file out of /opt/openziti/etc/identities and start the tunneler.
         run-on: the host (ziti-edge-tunnel)
         if: {only-for: [edge-tunnel]}
       - repair: >-
-          If the messages do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
+          If the messages do not explain the failure, add `DEBUG=1` to the service.env under /opt/openziti/etc, start
+          the service and read them again.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
-        run-on: the host (1.x controller and router packages)
+        run-on: the host
         warning: debug output can contain passwords and tokens.
         if: {only-for: [controller, router]}
-      - repair: Remove `DEBUG=1` from service.env afterward.
-        run-on: the host (1.x controller and router packages)
+      - repair: If you added `DEBUG=1`, remove it afterward.
+        run-on: the host
         if: {only-for: [controller, router]}
 
   - id: service-does-not-exist
@@ -430,6 +448,7 @@ signatures:
     steps:
       - check: List the OpenZiti units and containers.
         command: systemctl list-unit-files '*ziti*'; docker ps
+        expect: the component under another name, which you can use instead. Otherwise, its package is missing.
         run-on: the host
       - repair: >-
           If the package is missing, install `openziti-controller`, `openziti-router` or `ziti-edge-tunnel`. Use `dnf`
@@ -481,6 +500,7 @@ signatures:
     steps:
       - check: Check that the service has restarted, if it should have.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is running. Otherwise, start it.
         run-on: the host
       - investigate: >-
           If every stop times out, save the log for a bug report, and run `zlog redact` on it before publishing.

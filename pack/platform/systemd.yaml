@@ -30,6 +30,10 @@ signatures:
           Once that error is fixed, clear the failed state and start the service. Raising the limit would not help.
         command: sudo systemctl reset-failed {.unit|the systemd unit, such as ziti-router} && @start {.unit|the systemd unit, such as ziti-router}
         run-on: the host
+      - confirm: Confirm that the service stays up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: it is still running a minute after its start.
+        run-on: the host
 
   - id: service-restarts-endlessly
     title: Service exited and was restarted
@@ -129,6 +133,8 @@ signatures:
     meaning: >-
       Go processes exit with status 2 after a panic. Despite systemd's label, the service's arguments are not the
       problem.
+    resolved-meaning: >-
+      The process exited with status 2, as Go programs do after a panic. Its arguments were not the problem.
     causes:
       - cause: A config error, such as a bad address, missing certificate or privileged port, caused the panic.
         check: read the line that starts with `panic:`.
@@ -137,8 +143,9 @@ signatures:
     steps:
       - investigate: Find the `panic:` or `fatal error:` line, which gives the reason.
         command: '@log {.unit|the systemd unit, such as ziti-router} | grep -nE ''(panic|fatal error):'' | @last 5'
+        expect: the panic's message.
         run-on: the host
-      - repair: If it names a setting, file or port, correct that and start the service.
+      - repair: Correct any setting, file or port that it names, and start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the host
       - prevent: >-
@@ -149,6 +156,7 @@ signatures:
 
   - id: service-program-killed
     title: Service was killed with SIGKILL
+    resolved-headline: Service was killed with SIGKILL and has restarted
     category: deployment
     severity: critical
     program: deployment
@@ -159,6 +167,9 @@ signatures:
     harmless:
       - {after: [service-did-not-stop-in-time, host-out-of-memory], within: 10s}
     meaning: The process was terminated externally, most often by the OOM killer, with no chance to shut down cleanly.
+    resolved-meaning: >-
+      SIGKILL comes from the OOM killer, a supervisor or a user. The process's connections dropped without a clean
+      shutdown.
     causes:
       - cause: The host ran out of memory.
         check: run `sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'`.
@@ -172,9 +183,13 @@ signatures:
           a `Killed process` line that names the process. Without one, a user or a supervisor probably sent the
           signal.
         run-on: the host
+      - case: the OOM killer ended the process
+        prevent: Add memory, or raise the service's `MemoryMax` or the container's limit.
+      - case: otherwise
+        prevent: Correct the stop timeout, probe or script that killed it.
       - confirm: Confirm that the service is running again.
         command: '@status {.unit|the systemd unit, such as ziti-router}'
-        expect: running, with no restart since yours.
+        expect: it is running. Otherwise, start it.
         run-on: the host
     see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 
@@ -210,7 +225,9 @@ signatures:
     meaning: >-
       The kernel kills a process when its host or container runs out of memory. The process cannot log a shutdown, and
       each kill drops all of its connections.
-    resolved-meaning: Each kill dropped all connections of the process.
+    resolved-meaning: >-
+      The kernel killed the process because its host or container had no memory left. Each kill dropped all connections
+      of the process.
     causes:
       - cause: The host has too little memory, or another process is using it.
         check: run `ps -eo pid,rss,comm --sort=-rss | head`.
@@ -223,15 +240,18 @@ signatures:
       - {id: killed-process, if: {text: [Killed process]}}
       - {id: own-limit, if: {text: [Memory cgroup out of memory]}}
     steps:
-      - investigate: >-
-          Find out whether the host ran out of memory, or the process reached its own limit (`Memory cgroup`).
+      - investigate: Find out whether the host ran out of memory, or the process reached its own limit.
         command: sudo journalctl _TRANSPORT=kernel | grep -i 'out of memory'
+        expect: "`Memory cgroup out of memory` for its own limit, and `Out of memory` alone for the host's."
+        run-on: the affected host
         for: not killed-process
-      - prevent: Raise the service's `MemoryMax` or the container's memory limit.
+      - prevent: >-
+          Raise the container's memory limit, or the service's with `sudo systemctl set-property <unit>
+          MemoryMax=<size>`.
         for: own-limit
       - prevent: >-
-          Add memory to the host or, if the process reached its limit, raise the service's `MemoryMax` or the
-          container's limit.
+          Add memory to the host or, if the process reached its limit, raise the container's limit or run `sudo
+          systemctl set-property <unit> MemoryMax=<size>`.
         for: not killed-process
       - investigate: Compare `anon-rss` in the message, the memory that the process held, with the host's total.
         command: free -k
@@ -289,6 +309,7 @@ signatures:
         command: docker compose up -d
         run-on: the container host
         warning: never relabel a home or system directory. `:Z` locks every other container out of the directory.
+      - confirm: Repeat what failed, and confirm that no new denial is logged.
     see-also: Do not disable SELinux as a workaround.
 
   - id: security-module-denied-apparmor
@@ -320,3 +341,4 @@ signatures:
         run-on: the container host
         warning: grant these privileges only to the tunneler or router, because they weaken container isolation.
         for: docker-default
+      - confirm: Repeat what failed, and confirm that no new denial is logged.
