@@ -29,11 +29,9 @@ signatures:
       The request used the transit router API for an edge router or for one created with `ziti fabric create router`.
     steps:
       - case: it is an edge router
-        repair: Update it with the edge router command.
-        command: ziti edge update edge-router --help
+        repair: Repeat the change with `ziti edge update edge-router <name>`.
       - case: otherwise
-        repair: Update it with the fabric command.
-        command: ziti fabric update router --help
+        repair: Repeat the change with `ziti fabric update router <name>`.
 
   - id: controller-without-administrator
     aliases: [standalone-not-initialized]
@@ -69,7 +67,11 @@ signatures:
         run-on: the controller's host
       - case: this standalone controller has never been in use
         repair: Stop the service, create the administrator, then start the service.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
+        command: |-
+          sudo sh -c '
+            cd /var/lib/ziti-controller || exit
+            ziti controller edge init config.yml -u "$1" -p "$2"
+            chown -R --reference=. .' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
@@ -134,8 +136,12 @@ signatures:
         if: {text: [username must]}
     steps:
       - case: the controller is standalone
-        repair: Stop the service and initialize it with longer values.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u "$1" -p "$2"; chown -R --reference=. .; }' sh {.username|the username} {.password}
+        repair: Stop the service, initialize it with longer values, then start the service.
+        command: |-
+          sudo sh -c '
+            cd /var/lib/ziti-controller || exit
+            ziti controller edge init config.yml -u "$1" -p "$2"
+            chown -R --reference=. .' sh {.username|the username} {.password}
         run-on: the controller's host
         warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
@@ -146,6 +152,7 @@ signatures:
         run-on: the controller's host
         warning: do not run this on any other member. It would bootstrap a second cluster.
         versions: '>=1.4'
+      - confirm: Confirm that you can log in with `ziti edge login` and the new credentials.
 
   - id: cli-join-node-not-empty
     aliases: [already-initialized-join]

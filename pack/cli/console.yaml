@@ -119,13 +119,12 @@ signatures:
       - cause: The code was mistyped, or is more than about a minute old.
     steps:
       - repair: Enter the next code as soon as it appears.
-      - check: Compare the controller's clock with the phone's.
+      - check: If that code is rejected too, compare the controller's clock with the phone's.
         command: '@show-clock'
-        expect: the real time, to within a few seconds.
+        expect: the same time, to within a few seconds. Otherwise, turn on automatic time on the one that is wrong.
         run-on: the controller's host
-      - check: If the phone is lost, check whether the user has a recovery code, which works in place of a TOTP code.
-      - repair: If the user has neither, ask an administrator to reset MFA under Identities in the console.
-        run-on: in an administrator's browser
+      - check: If the clocks agree or the phone is lost, try a recovery code in place of the TOTP code.
+      - repair: If no code works, ask an administrator to reset MFA under Identities in the console.
         warning: >-
           verify who is asking before you reset MFA. Until the user re-enrolls, the password alone grants access, or
           login fails entirely if the policy requires MFA.
@@ -198,13 +197,15 @@ signatures:
       - cause: The management API and the client API use different ports.
         check: review the controller's `web` configuration.
     steps:
-      - check: Check whether a controller responds at this address.
+      - check: Check whether a controller responds at this address. For a standalone console, run this on its host.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
         expect: JSON with the version of the controller.
-      - repair: Enter the URL as `https://<host>:<port>`, with no trailing path.
-        run-on: in the browser
-      - check: If the console is standalone, repeat the `curl` request from its host, with the same hostname.
-        run-on: the console's host
+      - case: the controller responds
+        repair: Enter its URL in the console as `https://<host>:<port>`, with no trailing path.
+      - case: otherwise
+        repair: >-
+          Start the controller if it is down. In its configuration, find the `web` entry that lists `edge-management`,
+          and enter that entry's `address` in the console.
       - confirm: Confirm that you can log in to the console.
 
   - id: console-without-controllers
@@ -327,18 +328,21 @@ signatures:
     steps:
       - investigate: If the provider accepted the login, find the rejection reason in the controller's log.
         command: '@log-recent ziti-controller 10m'
+        expect: an error at the time of the attempt. Pass that line to `zlog explain` for its repair.
         run-on: the controller's host
         for: token-rejected
       - check: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
-        expect: values for `externalAuthUrl` and `clientId` that match the provider.
+        expect: >-
+          values for `externalAuthUrl` and `clientId` that match the provider. Otherwise, follow `zlog rules show
+          verify-signer-incomplete`.
+        for: not token-rejected
+      - repair: Allow the console's origin, and `https://<host>:<port>/zac/callback` as a redirect URI.
+        run-on: in the identity provider's settings
         for: not token-rejected
       - check: Test the OIDC flow with the CLI. The provider must allow the redirect URI that the command prints.
         command: ziti ops verify ext-jwt-signer oidc {.name|the signer name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
-      - repair: Allow the console's origin, and `https://<host>:<port>/zac/callback` as a redirect URI.
-        run-on: in the identity provider's settings
-        for: not token-rejected
       - confirm: Confirm that you can log in to the console.
 
   - id: browser-cross-origin-refused
@@ -409,13 +413,19 @@ signatures:
     steps:
       - check: Verify that the certificate belongs to the controller.
         command: '@inspect-certificate {.host} {.port}'
-      - repair: >-
+        expect: your network's CA as the issuer. Otherwise, another server is responding, so do not log in.
+      - case: to remove the warning for every user
+        repair: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart
           the controller.
+        write: |
+          alt_server_certs:
+            - server_cert: <fullchain-file>
+              server_key: <key-file>
         run-on: the controller's host
         warning: do not change `server_cert`, which devices and routers need to connect. Back up the configuration first.
-      - repair: If this is a lab, accept the browser's warning.
-        run-on: in the browser
+      - case: to continue in a lab
+        repair: Accept the browser's warning.
         warning: >-
           do not continue until you have verified the certificate. The server will receive the administrator's
           password.

@@ -44,6 +44,8 @@ signatures:
         command: zlog rules show recipe-enrol-router
         warning: do not do this for a working router. It immediately revokes the router's certificate.
         risky: true
+      - confirm: >-
+          Confirm that the client lists its services, or that `ziti edge list edge-routers` shows the router online.
     see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
@@ -89,6 +91,8 @@ signatures:
         warning: do not do this for an enrolled router. It immediately revokes the router's certificate.
         for: any
         risky: true
+      - confirm: >-
+          Confirm that the client lists its services, or that `ziti edge list edge-routers` shows the router online.
     see-also: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
 
   - id: enrol-token-signed-by-another
@@ -115,12 +119,14 @@ signatures:
     steps:
       - check: Check which certificate the device receives.
         command: '@inspect-certificate {.host} {.port}'
-        expect: the controller's own certificate, with a `notBefore` date earlier than the token.
+        expect: >-
+          your network's CA as the issuer; any other suggests a proxy. A `notBefore` date later than the token means
+          that the certificate changed.
         run-on: the device
       - case: the certificate is a proxy's
         repair: >-
-          Switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate authentication also requires
-          this.
+          Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication also requires. Then
+          enroll the device with the same token.
         run-on: the proxy
       - case: the controller's certificate changed
         repair: Create a new token.
@@ -130,6 +136,7 @@ signatures:
         repair: Add new-token.jwt in the tunneler, or create an identity file with it.
         command: ziti edge enroll new-token.jwt
         run-on: the device
+      - confirm: Confirm that the client has the identity and lists its services.
 
   - id: enrol-controller-not-reached
     title: Device cannot reach the controller to enroll
@@ -207,7 +214,14 @@ signatures:
         command: '@inspect-certificate {.host} {.port}'
         expect: the token's hostname among the SANs, and dates that include today.
         run-on: the device
-      - repair: Fix the certificate or proxy, then retry with the same token, which is still unused.
+      - case: a proxy responded
+        repair: Switch it to TLS passthrough (TCP or `passthrough` mode).
+      - case: the certificate has expired or lacks the hostname
+        repair: Reissue it.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the CA and all existing SANs, or enrolled routers and clients will reject it.
+      - confirm: >-
+          Enroll again, and confirm that it succeeds. The token is unused, but needs replacing if the key changed.
     see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
 
   - id: enrol-file-not-usable
@@ -222,7 +236,7 @@ signatures:
       - 'failed to parse JWT: token is malformed: %s' # ziti/enroll/enroll_identity.go
       - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not validate token, %s' # ziti/enroll/enroll_identity.go
       - 'failed to parse JWT: %s' # ziti/enroll/enroll_identity.go
-    meaning: The command could not read a valid `.jwt` file.
+    meaning: Enrollment needs the complete token in a `.jwt` file. This attempt did not use up the token.
     causes:
       - cause: The path is wrong, or the file was deleted after use.
         check: run `ls -l` on the path that you passed.
@@ -238,13 +252,15 @@ signatures:
     steps:
       - repair: Pass the correct path to the `.jwt` file. A successful enrollment deletes that file.
         for: file-missing
-      - check: Check that the file contains a single line starting with `eyJ`.
+      - check: Check how the file begins.
         command: head -c 20 {.file|the token file}
+        expect: '`eyJ` for a token, which must be on one line. JSON is an identity file, which needs no enrollment.'
         run-on: the device
         for: not file-missing
       - repair: If the token is lost or corrupt, request another copy or create a new one.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
         expect: the file new-token.jwt. On `ENROLLMENT_EXISTS`, see `zlog rules show cli-enrollment-exists`.
+      - confirm: Enroll with the intact token, and confirm that this creates the identity file.
 
   - id: enrol-output-is-the-token
     title: Enrollment output path would overwrite the JWT
@@ -261,6 +277,7 @@ signatures:
         command: ziti edge enroll {.file|the token file} -o {.newfile|a name for the identity file}.json
         run-on: the device
         warning: do not name an existing identity file. It would be overwritten, and its private key lost.
+      - confirm: Confirm that the new identity file exists and is not empty.
 
   - id: enrol-result-not-saved
     title: Enrollment succeeded but the identity file could not be written
@@ -292,8 +309,9 @@ signatures:
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
         risky: true
-      - repair: Create a new token and enroll the device with it.
-        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.newfile|a name for the token file}.jwt
+      - repair: Create a new token.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new-token.jwt
+      - confirm: Enroll the device with new-token.jwt, and confirm that the identity file is written.
 
   - id: enrol-own-certificate-refused
     symptom: true
@@ -372,8 +390,11 @@ signatures:
       - cause: The certificate was copied from another device.
         check: search the authenticators for its SHA-1 fingerprint, in lower case without colons.
     steps:
-      - repair: Use the existing identity. Users should log in instead of enrolling.
-      - repair: If two devices share a certificate, issue a separate one for this device.
+      - case: the certificate was copied from another device
+        repair: Have your CA issue a separate one for this device, and enroll with that.
+      - case: otherwise
+        repair: Use the existing identity. Users should log in instead of enrolling.
+      - confirm: Confirm that the client authenticates and lists its services.
 
   - id: enrol-not-allowed
     symptom: true
@@ -426,16 +447,16 @@ signatures:
     meaning: This command enrolls devices and users, but the token was issued for a router. The token remains valid.
     steps:
       - case: you meant to enroll a device
-        repair: Create an identity for it.
+        repair: Create an identity for it, and repeat your command with the new token.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
       - case: otherwise
-        repair: Enroll the router from its service's working directory.
-        command: '@enroll-router /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        repair: Save the token as router.jwt, and enroll the router.
+        command: '@enroll-router "$PWD/router.jwt"'
         run-on: the router's host
         warning: do not run this on a working router. It overwrites the router's certificate files.
       - case: otherwise
-        repair: After enrolling as root, give the files to the service account.
-        command: '@restore-owner ziti-router'
+        repair: Give the files to the service account, and start the router.
+        command: '@restore-owner ziti-router && @start ziti-router'
         run-on: the router's host
       - confirm: Confirm that the router or device is enrolled.
 

@@ -15,10 +15,9 @@ signatures:
       Role attributes on identities, services and routers are plain words. The `#` and `@` prefixes belong only in
       policies. Nothing was changed.
     steps:
-      - repair: Retry without the prefix, as in this example for an identity.
-        command: ziti edge update identity {.name|the identity name} -a {.role1|the first role},{.role2|the second role}
+      - repair: Remove the prefix from each attribute in your command, as in `-a sales,laptops`.
         warning: >-
-          this replaces the whole attribute list. Include every attribute the identity needs, or it will lose access.
+          an update replaces the whole attribute list. Include every attribute the entity needs, or it will lose access.
 
   - id: cli-policy-role-without-prefix
     title: 'Policy role is missing its # or @ prefix'
@@ -32,8 +31,7 @@ signatures:
     causes:
       - cause: The prefix was omitted.
     steps:
-      - repair: Add the prefix and quote the role, as in this example for a Dial policy.
-        command: ziti edge create service-policy {.policy} Dial --service-roles '#{.service-role|the service role}' --identity-roles '#{.identity-role|the identity role}'
+      - repair: Add the prefix in your command and quote each role, as in `--identity-roles '#sales'` or `'@laptop-1'`.
         warning: do not use `#all` unless you mean to grant access to every identity or service.
         risky: true
         for: any
@@ -48,9 +46,7 @@ signatures:
       - 'Invalid policy type ''%s''. Valid values: [Bind, Dial]' # ziti/cmd/edge/create_service_policy.go
     meaning: The second argument must be `Dial` to access a service or `Bind` to host it. No policy was created.
     steps:
-      - repair: Retry with a valid policy type.
-        command: ziti edge create service-policy {.policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        risky: true
+      - repair: In your command, put `Dial` or `Bind` directly after the policy's name.
         for: any
 
   - id: cli-data-is-no-json
@@ -75,6 +71,7 @@ signatures:
     steps:
       - repair: Save the JSON to a file and validate it.
         command: jq . {.file|the file with the settings}
+        expect: the JSON, formatted. Otherwise, correct it at the line and column that jq reports.
       - repair: Pass only the file, with `-f`, as in this example for a new config.
         command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}
 
@@ -155,8 +152,9 @@ signatures:
       - cause: The connection was dropped or timed out while the request was being sent.
         check: read `cause` in the response.
     steps:
-      - repair: Retry the request.
-      - check: If it fails again, check the timeouts and size limits of any proxy in front of the controller.
+      - repair: >-
+          If a proxy is in front of the controller and the error recurs, raise its timeouts and request size limit.
+      - confirm: Repeat the request, and confirm that it succeeds.
     samples:
       match:
         - '{"level":"error","msg":"COULD_NOT_READ_BODY - The body of the request could not be read"}'
@@ -231,7 +229,7 @@ signatures:
         for: system-entity
       - check: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
-        expect: a row for it if it exists.
+        expect: a row if the identity is a router's. Otherwise, it is the default administrator.
         for: not system-entity or router-identity
       - repair: If the router of that name is no longer needed, delete the router instead.
         command: ziti edge delete edge-router {.name|the router name}
@@ -354,12 +352,15 @@ signatures:
       - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
     meaning: The controller refused to create a second password or certificate authenticator. Nothing was changed.
     steps:
-      - repair: To change the password, update the existing authenticator. The command prompts for it.
+      - check: List the identity's authenticators.
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+        expect: the method `updb` for a password, and `cert` for a certificate.
+      - case: to change the password
+        repair: Update the existing authenticator. The command prompts for the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
         warning: any client or script that stores the old password will fail to authenticate.
-      - check: To replace the certificate, first list the identity's authenticators.
-        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
-      - repair: If no device still needs the listed certificate, delete its authenticator and repeat the request.
+      - case: to replace the certificate
+        repair: Delete its authenticator once no device needs it, and repeat the request.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
         warning: this locks out the device that uses the old certificate.
         risky: true
@@ -380,8 +381,9 @@ signatures:
     meaning: There is no password to change.
     steps:
       - repair: If the identity needs a password, create one. The command prompts for it.
-        command: ziti edge create authenticator updb {.name} {.username|the username}
+        command: ziti edge create authenticator updb {.name|the identity name} {.username|the username}
         warning: if the auth policy allows passwords, this password alone will grant access as the identity.
+      - confirm: Confirm that the identity can authenticate with the new password.
 
   - id: cli-authenticator-not-changeable
     title: Authenticator cannot be updated or extended this way
@@ -406,7 +408,8 @@ signatures:
         confirmed-by: [client certificate is invalid]
     steps:
       - check: List the identity's authenticators.
-        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+        command: ziti edge list authenticators -j 'identity="{.identityid|the identity ID}"'
+        expect: '`isIssuedByNetwork` true if the controller issued the certificate.'
         for: third-party
       - repair: If a third-party CA issued the certificate, renew it with that CA.
         for: third-party

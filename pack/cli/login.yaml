@@ -29,11 +29,14 @@ signatures:
       - check: >-
           Confirm with the controller's administrator that its certificates changed. If they did not, do not log in,
           because the server may be an impostor.
-      - repair: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
-        command: ziti edge logout && ziti edge login {.host}:{.port} -u {.username|the username}
+      - repair: If the change is confirmed, log out. Then repeat your login, answering Y to accept the new certificates.
+        command: ziti edge logout
         warning: >-
           do not use `-y`, which accepts the certificates without prompting. An impostor that you trust would receive
           your password.
+      - confirm: Confirm that the CLI is logged in.
+        command: ziti edge list identities
+        expect: a table of identities.
     see-also: >-
       The CLI caches CAs in `~/.config/ziti/certs` (`~/.ziti/certs` on macOS and Windows). If the CA was replaced,
       enrolled devices also need the new one. In 2.0 and earlier, the CLI may show only the x509 error; 2.1.0 explains
@@ -74,8 +77,13 @@ signatures:
         repair: Log in at that address.
         command: ziti edge login {.api-address|that address} -u {.username|the username}
       - case: the address is correct but behind a proxy
-        repair: Switch the proxy to TLS passthrough (TCP or `passthrough` mode).
+        repair: >-
+          Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication and enrollment also
+          require. Then log in again.
         run-on: the proxy
+      - confirm: Confirm that the CLI is logged in.
+        command: ziti edge list identities
+        expect: a table of identities.
 
   - id: cli-login-certificate-from-elsewhere
     title: 'CLI login failed: server certificate is not trusted'
@@ -103,10 +111,10 @@ signatures:
         expect: your network's CA. Any other issuer means a proxy, or a certificate from `alt_server_certs`.
       - case: the certificate is a proxy's
         repair: >-
-          Switch the proxy to TLS passthrough (TCP or `passthrough` mode). Certificate authentication and enrollment
-          also require this.
+          Switch to TLS passthrough (TCP or `passthrough` mode), which certificate authentication and enrollment also
+          require. Then log in again.
         run-on: the proxy
-      - case: you use CLI 2.0 with a public certificate
+      - case: the certificate is from a public CA
         repair: Pass the system CA bundle. On Red Hat and Fedora, use `/etc/pki/tls/certs/ca-bundle.crt`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca /etc/ssl/certs/ca-certificates.crt
         versions: '>=2.0 <2.1'
@@ -115,6 +123,9 @@ signatures:
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA file}
         warning: >-
           do not take the CA from the untrusted connection. Get it from the administrator who issued the certificate.
+      - confirm: Confirm that the CLI is logged in.
+        command: ziti edge list identities
+        expect: a table of identities.
     see-also: Rejection of public certificates is a known bug, openziti/ziti#3914, fixed in 2.1.0.
 
   - id: cli-login-address-not-usable
@@ -160,6 +171,8 @@ signatures:
       - case: the URL is wrong
         repair: Log in again with only the host and port.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
+      - case: the command names an entity
+        repair: Look up its current ID with `ziti edge list <type>`, and use that.
       - case: otherwise
         repair: Compare versions and use the CLI that matches the controller.
         command: ziti version; ziti edge version
@@ -183,8 +196,10 @@ signatures:
       - cause: The request went to the client API instead of the management API.
         check: the URL contains `/edge/client/v1` or has no `/edge` prefix.
     steps:
-      - repair: Repeat the request with a method that the response allows.
-      - repair: Send requests that change entities to the path under `/edge/management/v1`.
+      - case: the request changes an entity through `/edge/client/v1`
+        repair: Send it to `/edge/management/v1` instead.
+      - case: otherwise
+        repair: Use a method that the response allows.
     samples:
       match:
         - '{"level":"error","msg":"METHOD_NOT_ALLOWED - The resource requested does not support this HTTP verb"}'
@@ -202,7 +217,7 @@ signatures:
       - credential submission failed with status 401 # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
       - '[POST /authenticate][401] authenticateUnauthorized' # edge-api, rest_management_api_client, from 2.0.0
       - {text: The authentication request failed, generic: true} # controller/apierror/messages.go; also logged by clients
-    meaning: The controller rejected the credentials. By design, it reports the reason only in its own log.
+    meaning: By design, the controller reports why it rejected the credentials only in its own log.
     causes:
       - cause: The password is wrong, often because the shell expanded `$` or `!`.
         check: omit `-p` and type the password at the prompt.
@@ -383,6 +398,7 @@ signatures:
     steps:
       - check: Check the response headers to identify the server.
         command: '@curl -ski https://{.host}:{.port}/edge/management/v1/version | head -20'
+        expect: a `Server` header that names the proxy. The controller's own starts with `ziti-controller`.
       - repair: Connect from the controller's own network, or ask the proxy's administrator for access.
 
   - id: cli-login-is-read-only
@@ -417,7 +433,7 @@ signatures:
       - unable to create config dir %s # ziti/util/identities.go
     capture:
       configDir: {field: msg, regex: 'config (?:file|dir) (/\S*/\.(?:config/)?ziti)[/:]'}
-    meaning: The CLI stores its saved logins in this file.
+    meaning: The CLI keeps its logins in this file, so commands that need a login fail. The controller is unaffected.
     causes:
       - cause: Another user owns the file or a parent directory, often root after a sudo command.
         check: run `ls -ld` on the path in the error.

@@ -142,9 +142,7 @@ signatures:
       - check: List the available CAs.
         command: ls {searchedRoot|the PKI directory} {searchedRoot|the PKI directory}/*/certs
         expect: one directory per CA. Its name is the value for `--ca-name`.
-      - repair: Retry with explicit `--pki-root` and `--ca-name` values, as in this example for a server certificate.
-        command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
-        run-on: the host with the PKI directory
+      - repair: In your command, set `--pki-root` to the directory that holds the CAs, and `--ca-name` to one of them.
 
   - id: pki-name-exists
     title: ziti pki certificate or key name already exists
@@ -222,9 +220,9 @@ signatures:
       - neither --ip or --dns were specified # ziti/cmd/pki/pki_create.go
     meaning: Neither `--dns` nor `--ip` was specified, so no certificate was created.
     steps:
-      - repair: Repeat your command with every hostname and IP address that devices and routers use, as in this example.
-        command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host},localhost --ip 127.0.0.1
-        run-on: the host with the PKI directory
+      - repair: >-
+          Add every hostname and IP address that devices and routers use to your command, as in `--dns
+          ctrl.example.com,localhost --ip 127.0.0.1`.
 
   - id: pki-authority-may-not-sign-authorities
     title: 'CA cannot sign an intermediate: max path length reached'

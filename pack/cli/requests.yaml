@@ -52,7 +52,7 @@ signatures:
     operation: call the controller's API
     texts:
       - 'SSL certificate problem: %s'
-    meaning: curl's own check rejected the server's certificate.
+    meaning: curl trusts only the system's CAs by default, and it checks the certificate's dates. It sent no request.
     causes:
       - cause: The server is a controller with a private CA, which hosts do not trust by default.
         if: {not-text: [has expired, not yet valid]}
@@ -61,10 +61,18 @@ signatures:
           clock is wrong.
       - {id: expired, if: {text: [has expired, not yet valid]}}
     steps:
-      - repair: If the server is your own controller, skip verification with `-k`.
+      - case: the server is your own controller
+        repair: >-
+          Add `--cacert <file>` with a copy of its `identity.ca` file. For a quick test, skip verification with `-k`.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         warning: never send a password or token with `-k`, because the server is not verified.
         for: not expired
+      - case: it is a public site
+        repair: Update the `ca-certificates` package, and exempt the site from any TLS inspection.
+        for: not expired
+      - repair: >-
+          If this host's clock is wrong, correct it. Otherwise, ask the server's operator to renew its certificate.
+        for: expired
 
   - id: cli-resty-directory-noise
     title: CLI logs a harmless RESTY "is a directory" error
@@ -100,6 +108,9 @@ signatures:
     steps:
       - repair: Log in using the full management API path.
         command: ziti edge login https://{.host}:{.port}/edge/management/v1 -u {.username|the username}
+      - confirm: Confirm that the CLI is logged in.
+        command: ziti edge list identities
+        expect: a table of identities.
     see-also: This is a known bug, openziti/ziti#2523, seen in 1.1.15.
 
   - id: cli-login-second-factor-crash
@@ -119,11 +130,14 @@ signatures:
         check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="<name>"'`.
       - {id: totp-enrollment-required, if: {text: [totp enrollment is required]}}
     steps:
-      - repair: Enroll the identity in MFA from another client first. The console cannot do this during login.
+      - repair: >-
+          To keep using this identity, enroll it in MFA from another client first. The console cannot do this during
+          login.
         for: totp-enrollment-required
-      - repair: Use the admin console, which prompts for the code in 4.3 and later.
-        run-on: in the browser
-      - repair: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
+      - case: to keep using this identity
+        repair: Use the admin console, which prompts for the code in 4.3 and later.
+      - case: to use the CLI
+        repair: Log in with the identity file of an administrator that does not require MFA.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
         warning: protect the identity file like a password. Anyone who has it has administrator access.
       - confirm: Confirm that you can log in with the console or the identity file.
@@ -176,7 +190,7 @@ signatures:
       - 'unable to update %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to delete %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to authenticate to %s. Error: %s' # ziti/cmd/edge/login.go, until 1.7.2
-    meaning: The request received no response.
+    meaning: The request got no response from the address in the CLI's saved login.
     causes:
       - cause: The controller is down or blocked by a firewall.
         check: request the URL in the error with `curl -sk`.
@@ -189,15 +203,15 @@ signatures:
     steps:
       - check: Check which controller the CLI is using.
         command: ziti edge use
-        expect: the intended URL in the row of the current login.
+        expect: the intended URL in the row of the current login. Otherwise, log in again with `ziti edge login`.
       - check: Test the controller's management API.
         command: '@curl -sk https://{.host}:{.port}/edge/management/v1/version'
         expect: JSON with the version of the controller.
-      - repair: If the controller is slow, increase the timeout.
-        command: ziti edge list identities --timeout 60
+      - repair: If the controller responds slowly, add `--timeout 60` to your command.
         for: not connection-refused
       - check: If there is no response, check that the controller is running.
         command: '@status ziti-controller'
+        expect: it is running, in which case a firewall is probably blocking its port. Otherwise, start it.
         run-on: the controller's host
         for: connect-fails
     see-also: A change that timed out may still have been applied, so check before you retry it.
@@ -219,6 +233,7 @@ signatures:
     steps:
       - check: Check the saved controller URL.
         command: ziti edge use
+        expect: the controller's address, followed by `/edge/management/v1` and nothing else.
       - repair: Log in again with only the host and port.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
 
@@ -290,8 +305,7 @@ signatures:
       - no values changed # ziti/cmd/edge/update_authpolicy.go
     meaning: An `update` command needs at least one attribute to change. No update was sent.
     steps:
-      - check: List the available options, as in this example for identities.
-        command: ziti edge update identity --help
+      - repair: Add the option for the attribute that you want to change. Your command with `--help` lists them.
 
   - id: cli-command-unknown
     title: Unknown ziti CLI command
@@ -309,12 +323,14 @@ signatures:
       - cause: The command is misspelled.
         check: run `ziti --help`.
     steps:
-      - check: Check the CLI version.
-        command: ziti version
+      - check: Compare the command's spelling with the commands that this CLI has.
+        command: ziti --help
       - repair: Retry with `ZITI_CLI_LAYOUT=1` set. It selects the original command layout, which most guides use.
         versions: '>=1.5'
-      - check: If that fails, check the controller's version and install the matching CLI.
-        command: ziti edge version
+      - repair: >-
+          If the command is still unknown, compare the CLI's version with the controller's, and install the matching
+          CLI.
+        command: ziti version; ziti edge version
 
   - id: api-unhandled-error
     title: Controller API returned an unhandled error

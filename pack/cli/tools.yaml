@@ -16,7 +16,13 @@ signatures:
       - {id: zac, if: {text: [/zac]}}
     steps:
       - repair: >-
-          To serve the admin console at `/zac`, install it, add its binding under `web` and restart the controller.
+          To serve the admin console at `/zac`, install the `openziti-console` package, add this to `apis` under `web`,
+          and restart the controller.
+        write: |
+          - binding: zac
+            options:
+              location: /opt/openziti/share/console
+              indexFile: index.html
         run-on: the controller's host
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
@@ -97,6 +103,8 @@ signatures:
         repair: Retry as root.
         command: '@list-agents'
         run-on: the affected host
+      - confirm: >-
+          Once the process is listed, run your `ziti agent` command in the same way, and confirm that it responds.
 
   - id: agent-several-processes
     title: ziti agent found too many matching processes
@@ -170,10 +178,11 @@ signatures:
       - 'Provided path: [%s] does not exist' # ziti/cmd/create/create_config_environment.go
     capture:
       folder: {field: msg, regex: '(?:config file: |Provided path: \[)([^\s:\]]+)/'}
-    meaning: The output file could not be created.
+    meaning: The CLI needs an existing, writable directory for the file that `-o` names.
     steps:
       - check: Check the output directory.
         command: ls -ld {folder|the directory}
+        expect: a directory that your user can write to.
         run-on: the affected host
       - repair: Create the directory or choose another path with `-o`, then rerun the command.
         run-on: the affected host
@@ -192,9 +201,7 @@ signatures:
       `--private` and `--wss` are mutually exclusive, and the tunneler mode must be none, host, proxy or tproxy. No
       configuration was written.
     steps:
-      - check: Review the options and retry with a valid combination.
-        command: ziti create config router edge --help
-        run-on: the affected host
+      - repair: In your command, keep only one of `--private` and `--wss`, and give `--tunnelerMode` one of those modes.
 
   - id: quickstart-not-initialised
     title: Quickstart could not initialize its controller
@@ -248,6 +255,9 @@ signatures:
           hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
         risky: true
+      - confirm: Confirm the fix with the policy advisor.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: a row that starts with OKAY.
 
   - id: advisor-identity-without-router
     title: Identity has no edge routers assigned
@@ -271,6 +281,9 @@ signatures:
         command: ziti edge create edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --identity-roles '@{.identity}'
         warning: do not use `#all` if some routers are restricted. Specify role attributes instead.
         risky: true
+      - confirm: Confirm the fix with the policy advisor.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: a row that starts with OKAY.
 
   - id: advisor-service-without-router
     title: Service has no edge routers assigned
@@ -290,6 +303,9 @@ signatures:
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --service-roles '@{.service}'
         warning: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
         risky: true
+      - confirm: Confirm the fix with the policy advisor.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: a row that starts with OKAY.
 
   - id: advisor-no-common-router
     title: Identity and service have no edge routers in common
@@ -311,6 +327,9 @@ signatures:
         command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
         warning: the identity can then use that router for all of its services that the router carries.
         risky: true
+      - confirm: Confirm the fix with the policy advisor.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: a row that starts with OKAY.
 
   - id: advisor-common-routers-offline
     title: All edge routers common to the identity and service are offline
@@ -332,6 +351,9 @@ signatures:
         command: '@status ziti-router; @log-last ziti-router 50'
         expect: a stopped router, which you can start, or an error to pass to zlog.
         run-on: the router's host
+      - confirm: Confirm the fix with the policy advisor.
+        command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: a row that starts with OKAY.
 
   - id: verify-signer-incomplete
     title: External JWT signer is missing or incomplete
@@ -372,11 +394,16 @@ signatures:
       prefix: {field: msg, regex: 'identity named (\S+)\.(?:server|client)\S* exists'}
     meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
     steps:
-      - check: Check that no other traffic test is still running with the prefix of the name in the error.
-      - repair: If none is, remove the leftover test entities with that prefix.
+      - check: Wait until no other traffic test is running with the prefix of the name in the error.
+      - repair: Remove the leftover test entities with that prefix.
         command: ziti ops verify traffic --prefix {prefix|the prefix} --cleanup
         warning: this breaks any test that is still using them.
         versions: '>=1.4'
+        risky: true
+      - repair: Remove the leftover test entities with that prefix.
+        command: ziti ops verify-traffic --prefix {prefix|the prefix} --cleanup
+        warning: this breaks any test that is still using them.
+        versions: <1.4
         risky: true
 
   - id: verify-traffic-failed
