@@ -28,9 +28,11 @@ signatures:
         expect: JSON with the version of the controller.
         run-on: the bootstrapper's host
       - repair: >-
-          If it returns no version, correct the controller host and port or restore access, then restart the
-          bootstrapper.
+          If it returns no version, start the controller, unblock its port, or correct `ZITI_CONTROLLER_HOST` and
+          `ZITI_CONTROLLER_PORT`.
+      - repair: Start the bootstrapper.
         run-on: the bootstrapper's host
+      - confirm: Confirm that a BrowZer application loads.
 
   - id: browzer-controller-incompatible
     title: BrowZer is incompatible with the controller version
@@ -43,7 +45,10 @@ signatures:
     meaning: >-
       The bootstrapper exited because the controller is older than it supports. The message includes both versions.
     steps:
-      - prevent: Upgrade the controller, after reading the release notes for every intermediate version.
+      - prevent: >-
+          Upgrade the controller, after reading the release notes for every intermediate version. Then start the
+          bootstrapper.
+      - confirm: Confirm that a BrowZer application loads.
 
   - id: browzer-certificate-expires
     title: BrowZer's certificate expires within a week or has expired
@@ -103,6 +108,7 @@ signatures:
         for: not expired
       - repair: Renew the certificate.
         for: expired
+      - confirm: Confirm that a BrowZer application loads.
 
   - id: browzer-certificate-not-trusted
     title: BrowZer does not trust the controller's or identity provider's certificate
@@ -177,6 +183,7 @@ signatures:
         for: peer-error-unknown
       - repair: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
         warning: changing a signer or auth policy can lock out the other identities that use it.
+      - confirm: Confirm that a BrowZer application loads.
 
   - id: browzer-identity-provider-unreachable
     title: BrowZer cannot reach the identity provider
@@ -230,6 +237,7 @@ signatures:
       - check: Review the targets, correct the property that the message names and restart the bootstrapper.
         command: printf %s "$ZITI_BROWZER_BOOTSTRAPPER_TARGETS" | jq .
         run-on: in the bootstrapper's environment
+      - confirm: Confirm that a BrowZer application loads.
 
   - id: browzer-port-refused
     title: BrowZer or another Node.js server cannot listen on its port

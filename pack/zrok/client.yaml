@@ -28,6 +28,10 @@ signatures:
       - repair: Retry with that account token, not a share token.
         command: zrok2 enable {.token|the account token}
         run-on: the zrok host
+      - confirm: Confirm that the environment is enabled.
+        command: zrok2 status
+        expect: an `Environment` table.
+        run-on: the zrok host
 
   - id: zrok-enable-failed
     title: zrok enable failed
@@ -40,8 +44,9 @@ signatures:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
     meaning: No environment was created, and nothing was changed locally.
     steps:
-      - check: Check which API endpoint zrok is using, and correct it with `zrok2 config set apiEndpoint <url>`.
+      - check: Check which API endpoint zrok is using (`zrok status` before 2.0).
         command: zrok2 status
+        expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
         run-on: the zrok host
 
   - id: zrok-enabled-already
@@ -95,9 +100,11 @@ signatures:
     steps:
       - check: Check the client version and API endpoint (use `zrok` before 2.0).
         command: zrok2 version; zrok2 status
+        expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
         run-on: the zrok host
         for: not connection-refused
-      - repair: Install a client with the same major version as the instance.
+      - repair: >-
+          Install the latest client with the instance's major version, from https://github.com/openziti/zrok/releases.
         for: not connection-refused
       - check: Check that the API is reachable.
         command: '@curl -sSI https://{.api|the hostname of the API endpoint}'
@@ -302,7 +309,7 @@ signatures:
       - '[POST /share][409] shareConflict' # zrok/rest_client_zrok
       - '[DELETE /unshare][404] unshareNotFound' # zrok/rest_client_zrok
     capture: [error]
-    meaning: The zrok controller is reachable, but refused the request. The command exited.
+    meaning: The zrok controller is reachable, so the network is not at fault.
     causes:
       - id: instance-older
         cause: >-
@@ -312,7 +319,7 @@ signatures:
         if: {text: ['[422]', 422 unprocessable]}
       - id: unauthorized
         cause: >-
-          Status 401 means that it did not accept the account token or the environment, or that the account has reached
+          Status 401 means that the account token or the environment was not accepted, or that the account has reached
           a limit.
         check: run `zrok2 overview`.
         if: {text: ['[401]', Unauthorized]}
@@ -372,6 +379,7 @@ signatures:
         risky: true
       - check: Check the API endpoint, the environment and its shares (use `zrok` before 2.0).
         command: zrok2 status; zrok2 overview
+        expect: what your command names, under this environment. If another environment has it, run the command there.
         run-on: the zrok host
         for: not unauthorized
 
@@ -402,7 +410,7 @@ signatures:
         expect: a share token beside the name. The share is stale if no zrok process in its environment serves it.
         run-on: the zrok host
       - case: that share is stale
-        repair: Delete it from the environment that created it, and share again.
+        repair: Delete it from the environment that created it.
         command: zrok2 delete share {share|the share token}
         run-on: the zrok host
         warning: if the share is running, its visitors lose access.
@@ -491,8 +499,9 @@ signatures:
         check: the same error repeats every few seconds.
       - cause: The zrok instance is overloaded or is being restarted.
     steps:
-      - repair: Wait at least as long as the message says, or a minute, then retry.
-      - repair: If the error persists after a pause, contact the instance's operator.
+      - repair: Wait at least as long as the message says, or a minute.
+      - confirm: >-
+          Repeat the command, and confirm that it succeeds. If the error persists, contact the instance's operator.
       - prevent: >-
           If a supervisor restarts the command, delay each restart by a minute, or let `zrok2 agent` run the share.
     samples:
@@ -509,8 +518,9 @@ signatures:
     capture: [error]
     meaning: The request got no response, and the command exited.
     steps:
-      - check: Check that the API endpoint is the intended one.
+      - check: Check which API endpoint zrok is using (`zrok status` before 2.0).
         command: zrok2 status
+        expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
         run-on: the zrok host
     samples:
       match:
@@ -547,7 +557,8 @@ signatures:
       - check: List the account's shares, and compare their tokens with the one in the command.
         command: zrok overview
         run-on: the zrok host
-      - repair: If the share is not listed, reserve it again with `zrok reserve`.
+      - repair: >-
+          If the share is not listed, run `zrok reserve <public|private> <target>`, and use the token that it prints.
         run-on: the zrok host
     samples:
       match: ['{"level":"error","msg":"unable to retrieve reserved share ([GET /detail/share/{shareToken}][404] getShareDetailNotFound)"}']
@@ -593,10 +604,13 @@ signatures:
       The startup script needs {script|a file} from the Docker host. That file does not exist, so Docker mounted an
       empty directory in its place.
     steps:
-      - repair: Stop the containers and remove the empty directory that Docker created.
-        command: docker compose down && sudo rmdir {.path|the left-hand path of this mount in compose.yml}
+      - repair: Stop the containers.
+        command: docker compose down
         run-on: the container host
         warning: do not add `-v`, which deletes the data volumes.
+      - repair: Remove the empty directory that Docker created.
+        command: sudo rmdir {.path|the left-hand path of this mount in compose.yml}
+        run-on: the container host
       - repair: >-
           Copy {script|the file} to that path from the openziti/zrok repository (zrok2-bootstrap.bash is in nfpm/),
           and start the containers.
@@ -665,6 +679,8 @@ signatures:
         for: not terminators or dialing-amqp
       - confirm: Confirm that the metrics bridge no longer logs this error.
         for: dialing-amqp
+      - confirm: Open the share, and confirm that the backend responds.
+        for: not dialing-amqp
 
   - id: zrok-agent-share-not-restored
     title: zrok agent failed to restart a share
@@ -689,8 +705,10 @@ signatures:
     steps:
       - check: Wait a few minutes, then check whether the share is back (`zrok agent status` before 2.0).
         command: zrok2 agent status
+        expect: the share listed as active, in which case you are done.
         run-on: the zrok host
       - repair: >-
-          If it is not, fix the logged error. To stop the retries, pass the ID in the status's token column to `zrok2
-          agent release share` or `zrok2 agent release access`.
+          If it is no longer needed, stop the retries: pass the ID in the status's token column to `zrok2 agent release
+          share` or `zrok2 agent release access`. Otherwise, pass its error to `zlog explain` for the repair.
         run-on: the zrok host
+      - confirm: Confirm that you can open each remaining share.

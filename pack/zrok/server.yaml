@@ -21,11 +21,11 @@ signatures:
         check: review `--access-grant` or `AccessGrants`.
         if: {not-text: ['/enable]', '/access]', '[GET ', '[DELETE ']}
     steps:
-      - repair: Retry in a few minutes.
-        run-on: the zrok host
       - investigate: If you run the instance, read the zrok controller's log.
         command: sudo journalctl -u zrok2-controller --since '10 minutes ago'
+        expect: an error at the time of the request. Pass that line to `zlog explain` for its repair.
         run-on: the host of the zrok service
+      - repair: If someone else runs the instance, wait a few minutes, and contact them if the error persists.
 
   - id: zrok-service-data-trouble
     title: zrok controller hit a database error
@@ -57,7 +57,8 @@ signatures:
         for: no-rows-in
       - check: Check that the database in the `store` section is available and has free disk space.
         run-on: the host of the zrok service
-      - repair: If it is, troubleshoot the error at the end of the message.
+      - repair: >-
+          If it is not, start the database server or free space on its volume. Otherwise, look in its log for the error.
       - repair: Restore access to the OpenZiti controller in the `ziti` section, as the error indicates.
         recipe: inner-error
         run-on: the host of the zrok service
@@ -78,6 +79,7 @@ signatures:
           Set `cert_path` and `key_path` in the `tls` section, or remove that section if a proxy terminates TLS. Then
           start the controller.
         run-on: the host of the zrok service
+      - confirm: Confirm that the zrok controller stays up, and that you can log in to its web console.
 
   - id: zrok-agent-console-not-started
     title: zrok agent cannot open a port for its console
@@ -118,6 +120,7 @@ signatures:
       - repair: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
         run-on: the zrok controller's host
         warning: do not change only `v:`; settings in the old format would be silently ignored.
+      - confirm: Confirm that the zrok controller stays up, and that you can log in to its web console.
 
   - id: zrok-frontend-config-version
     title: zrok frontend configuration version mismatch
@@ -139,6 +142,7 @@ signatures:
       - repair: >-
           Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
         run-on: the zrok frontend's host
+      - confirm: Confirm that a share opens at its public URL.
 
   - id: zrok-not-bootstrapped
     title: zrok is not bootstrapped in this OpenZiti network
@@ -154,15 +158,18 @@ signatures:
       - cause: The OpenZiti network was rebuilt, but zrok still has its old data.
       - cause: The configuration's `ziti` section points to a different network.
     steps:
-      - check: Confirm that this is the intended network and check for the config type.
+      - check: Log in to the network in the configuration's `ziti` section, and look for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
-        expect: a row for it if it exists.
+        expect: no row. If this is not the network that zrok should use, correct `api_endpoint` instead.
       - repair: If it is missing, bootstrap zrok as the user who runs it (use `zrok2` in 2.0 and later).
         command: zrok admin bootstrap {.ctrl|the zrok controller configuration}
         run-on: the zrok controller's host
+      - repair: Start the zrok controller.
+        run-on: the zrok controller's host
       - repair: >-
-          If the network was rebuilt, recreate the public frontend with the newly logged ID, and enable each environment
-          again. Earlier shares are not recovered.
+          If the network was rebuilt, recreate the public frontend with the newly logged ID (`zlog rules show
+          zrok-public-frontend-missing`), and enable each environment again. Earlier shares are not recovered.
+      - confirm: Confirm that a new share opens.
 
   - id: zrok-public-frontend-missing
     title: zrok has no public frontend configured
@@ -176,14 +183,23 @@ signatures:
     harmless-note: This is expected on the first `zrok admin bootstrap`.
     meaning: Public shares have no URL until a frontend is defined. Private shares work.
     steps:
-      - repair: >-
+      - case: you run zrok 1.x or earlier
+        repair: >-
           Run `zrok admin create frontend` with the logged ID and your own domain, or `zrok admin update frontend` if
           an entry was found.
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
-      - repair: >-
-          In 2.x, use `zrok2` without the domain, and add `--dynamic` for a `dynamicProxy` frontend. Then create a
-          namespace and map it to the frontend.
+      - case: you run zrok 2
+        repair: >-
+          Run `zrok2 admin create frontend <logged-id> public`, with `--dynamic` for a `dynamicProxy` frontend, unless
+          an entry was found.
+        warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
+      - case: you run zrok 2
+        repair: Create a namespace that all accounts can use.
+        command: zrok2 admin create namespace --token public --open {.domain|the domain of the shares}
+      - case: you run zrok 2
+        repair: Map it to the frontend.
+        command: zrok2 admin create namespace-frontend public {.frontend-token|the token of the frontend} --default
       - confirm: Confirm that a new public share gets a URL.
 
   - id: zrok-cannot-use-openziti
@@ -292,9 +308,11 @@ signatures:
       - cause: The mail server rejects the sender address.
       - {id: password-reset, if: {text: [reset password email]}}
     steps:
-      - repair: Correct the `email` and `registration` sections, then restart the zrok controller.
+      - repair: >-
+          Correct `host`, `port`, `username`, `password` and `from` in the `email` section, using a STARTTLS port such
+          as 587. Set `registration.registration_url_template` if it is missing, and restart the zrok controller.
         run-on: the zrok controller's host
-      - repair: Create accounts manually until email works, with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
+      - repair: If a user cannot wait, create the account with `ZROK_ADMIN_TOKEN` set (`zrok2` and `ZROK2_` in 2.x).
         command: zrok admin create account {.email|the email address} {.password|a password}
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
@@ -317,6 +335,7 @@ signatures:
       - cause: An attacker is guessing passwords.
     steps:
       - repair: If the failures persist, contact the account's owner, who can reset the password on the login page.
+      - confirm: Confirm that the owner can log in to the zrok web console.
 
   - id: zrok-account-limited
     title: zrok account limit reached
@@ -329,7 +348,8 @@ signatures:
       - cannot access limited share for '%s' # zrok/controller/access.go
     capture: [error]
     meaning: >-
-      An account has reached a limit. For `cannot access limited share`, that is the share's owner, not the logged user.
+      The zrok controller refuses such requests until the account's usage falls or its limit is raised. For `cannot
+      access limited share`, the account is that of the share's owner, not the logged user.
     causes:
       - {id: limits-error, if: {text: [limits error]}}
       - {id: limited-share, if: {text: [limited share]}}
@@ -338,7 +358,7 @@ signatures:
         command: zrok overview
         run-on: the account owner's host
         for: any
-      - repair: Delete the environments that are no longer in use.
+      - repair: In the zrok web console, delete the environments that are no longer in use.
         warning: deleting an environment removes all of its shares.
         for: limits-error
         risky: true
@@ -380,7 +400,7 @@ signatures:
     capture: [error]
     meaning: The command exited with an error.
     steps:
-      - repair: Fix the logged error, then retry the command.
+      - repair: Correct the file, address or option that the error in parentheses names.
         recipe: inner-error
       - confirm: Confirm that the command now succeeds.
 
@@ -405,12 +425,9 @@ signatures:
       - cause: A user opened the frontend directly by its address.
     steps:
       - repair: >-
-          Configure the reverse proxy to forward the header. For nginx, add `proxy_set_header Host $host;` to the
-          frontend's block.
+          Configure the reverse proxy to forward the header, and reload it. For nginx, add `proxy_set_header Host
+          $host;` to the frontend's block.
         run-on: the web server in front of zrok
-      - check: Test the frontend directly with the share's hostname.
-        command: '@curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
-        run-on: the zrok frontend's host
       - confirm: Confirm that a share opens at its public URL.
 
   - id: zrok-backend-mode-not-possible
@@ -454,6 +471,7 @@ signatures:
         for: extra-target
       - check: List the backend modes that the command supports, using `private` for a private share.
         command: zrok2 share public --help
+        expect: the valid values beside `--backend-mode`. `proxy` takes a port or a URL, and `web` a directory.
         run-on: the zrok host
         for: not when-using-share
 
@@ -495,6 +513,7 @@ signatures:
     steps:
       - check: List the installed versions and use the one that created the environment.
         command: which -a zrok zrok2; ls -d ~/.zrok ~/.zrok2
+        expect: the programs and their directories. `zrok2` uses ~/.zrok2, and earlier versions use ~/.zrok.
         run-on: the zrok host
 
   - id: zrok-agent-command-failed
@@ -579,12 +598,15 @@ signatures:
       - check: Review the share's OAuth provider and allowed email addresses, and recreate it if they are wrong.
         run-on: the sharing host
         for: unauthorized-email or no-oauth-cfg
-      - repair: Add an `oauth` section to the frontend's configuration.
+      - repair: >-
+          Add an `oauth` section to the frontend's configuration, following `etc/frontend.yml` for your version in the
+          zrok repository, and restart the frontend.
         run-on: the zrok frontend's host
         for: missing-oauth-configuration
       - check: If no visitor can log in, check that the frontend can reach the provider, and review its `oauth` section.
         run-on: the zrok frontend's host
         for: user-info
+      - confirm: Open a share that requires OAuth, and confirm that you can log in.
 
   - id: zrok-oauth-listener-failed
     title: zrok frontend's OAuth listener failed
@@ -601,6 +623,7 @@ signatures:
       - repair: Restart the frontend, which does not retry automatically.
         run-on: the zrok frontend's host
         warning: restarting drops all connections to public shares through this frontend.
+      - confirm: Open a share that requires OAuth, and confirm that you can log in.
     samples:
       match: ['{"level":"error","msg":"oauth server error: listen tcp :8181: bind: address already in use"}']
 
@@ -633,11 +656,12 @@ signatures:
     capture: [error]
     meaning: The command kept running, but the share became unreachable.
     steps:
-      - repair: Fix the logged error.
+      - repair: If the error names the share's target or a file, correct that.
         recipe: inner-error
         run-on: the sharing host
-      - repair: Restart the share.
+      - repair: Stop the `zrok share` command, and run it again.
         for: any
+      - confirm: Open the share, and confirm that the backend responds.
 
   - id: zrok-request-not-allowed
     title: zrok controller rejected a user's request
