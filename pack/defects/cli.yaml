@@ -67,7 +67,9 @@ signatures:
       used JWT causes the same error.
     steps:
       - check: Check whether the identity still has a pending enrollment. If it has none, the JWT was already used.
-      - repair: If it has one, delete that enrollment and create a new one instead of refreshing it.
+      - repair: >-
+          If it has one, replace that enrollment instead of refreshing it, as `zlog rules show cli-enrollment-exists`
+          describes.
         risky: true
 
   - id: defect-ziti-3736
@@ -81,7 +83,8 @@ signatures:
     bug: {issue: openziti/ziti#3736, fixed: [2.0.0]}
     meaning: The `oidc` subcommand panics if the signer has no external auth URL or client ID.
     steps:
-      - repair: Set the signer's external auth URL and client ID, then retry.
+      - repair: >-
+          Set the signer's external auth URL and client ID, as `zlog rules show verify-signer-incomplete` describes.
 
   - id: defect-ziti-3008
     title: ziti edge enroll panics against controllers 1.5.0 and earlier

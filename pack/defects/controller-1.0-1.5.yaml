@@ -121,8 +121,9 @@ signatures:
       both still exist.
     steps:
       - repair: >-
-          If the identity and the service whose IDs are in the error both exist, remove the override. Otherwise,
-          upgrade to 1.2.0 or later to delete the config.
+          If the identity and the service whose IDs are in the error both exist, remove the override with `ziti edge
+          update identity-configs <identity> <service> <config> --remove`. Otherwise, upgrade to 1.2.0 or later.
+      - confirm: Confirm that the config can now be deleted.
 
   - id: defect-ziti-2460
     title: OIDC token refresh panics on an expired or invalid token
@@ -137,7 +138,7 @@ signatures:
       A client sent a refresh token that the controller cannot use. The request failed, and the controller kept
       running.
     steps:
-      - repair: Re-authenticate the client.
+      - repair: Restart the client that sent the token, so that it authenticates again.
 
   - id: defect-ziti-2429
     title: Controller exits if a web listener has no edge-client API
@@ -222,7 +223,8 @@ signatures:
       The first startup fails because the `db:` file does not exist; the second ignores `db:` and starts an empty
       cluster. Fixed versions log the same error but do not start until the path is corrected.
     steps:
-      - repair: Correct the `db:` path.
+      - repair: >-
+          Set `db:` in the controller's configuration to the path of the existing database, and start the controller.
       - repair: >-
           If an empty cluster has already started (1.1.0 and earlier), back up the old database and import it with
           `ziti agent controller init-from-db <path>`.

@@ -63,7 +63,9 @@ signatures:
     bug: {issue: openziti/ziti#4240, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The router sent a JWT session token in the oldest circuit request format.
     steps:
-      - prevent: Upgrade routers older than 0.32.2, the only ones that use this format.
+      - prevent: >-
+          Upgrade routers older than 0.32.2, the only ones that use this format. `ziti fabric list routers 'limit none'`
+          shows their versions.
 
   - id: defect-ziti-4108
     title: 'Controller crashes creating a circuit: unexpected fault address'
@@ -103,9 +105,11 @@ signatures:
         warning: >-
           with a working claim, devices authenticate only by external ID, so set it on each of the CA's identities
           first. Without a claim, only enrolled certificates are accepted.
+      - confirm: Confirm that a device with a certificate from this CA can enroll and authenticate.
 
   - id: defect-ziti-3658
     title: 'Controller cannot join the cluster: hello message too big'
+    resolved-headline: 'Controller could not join the cluster: hello message too big'
     category: defects
     severity: error
     program: controller
@@ -115,6 +119,9 @@ signatures:
     meaning: >-
       The controller rejected a dialing peer's hello headers for exceeding 4,192 bytes. They contain the peer's
       addresses and server certificate. A 2.0 peer sends the certificate twice, and retries with one copy.
+    resolved-meaning: >-
+      The controller rejected a dialing peer's hello headers, which hold its addresses and server certificate, for
+      exceeding 4,192 bytes.
     steps:
       - prevent: >-
           Upgrade all controllers to the same version: 1.6.16 or a later 1.6 release, or 2.0.0 or later. The cluster
@@ -122,6 +129,10 @@ signatures:
       - repair: >-
           If you cannot upgrade yet, shorten the hostnames that the dialing controller advertises. Its certificate must
           include the new names.
+      - confirm: Confirm that the controllers are connected. If the join had failed, repeat it first.
+        command: '@cluster list'
+        expect: one leader, and every member connected.
+        run-on: the leader
 
   - id: defect-ziti-3241
     title: Controller panics when a router disconnects right after connecting

@@ -45,9 +45,14 @@ signatures:
       nothing through a healthy router. One or two of these messages after a reconnect are normal.
     steps:
       - repair: >-
-          Restart the router whose ID is {routerId|in `routerId`}. On 2.0.x, check release notes after 2.0.3 for
-          openziti/ziti#4264.
+          Restart the router whose ID is {routerId|in `routerId`}; `ziti fabric list routers 'limit none'` shows its
+          name. On 2.0.x, check release notes after 2.0.3 for a fix (openziti/ziti#4264).
+        command: '@restart ziti-router'
+        run-on: the router's host
         warning: restarting drops all connections through this router.
+      - confirm: Confirm that the controller has the router's links.
+        command: ziti fabric list links 'limit none'
+        expect: links to or from that router, with the status "up".
 
   - id: defect-ziti-4196-2
     same-as: defect-ziti-4196
@@ -235,6 +240,7 @@ signatures:
           on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
           none, which blocks new enrollments. Clear it with `ziti edge update ca <name> --clear-external-id-claim`
           (CLI 1.6.18 or 2.0.1 and later).
+      - confirm: Confirm that a device with a certificate from this CA can enroll and authenticate.
 
   - id: defect-ziti-4193
     title: 'Router cannot host a service: invalid edge router for session'
@@ -269,6 +275,9 @@ signatures:
       - repair: >-
           If the service is still down, confirm with `ziti agent cluster list` that there is a leader, then restart the
           hosting application.
+      - confirm: Confirm that the service is hosted again.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service.
 
   - id: defect-ziti-4125
     title: Legacy client loops on invalid session errors
@@ -348,8 +357,13 @@ signatures:
       If a control channel dies without the router noticing, the router holds it for about 15 minutes and its new
       underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
     steps:
-      - repair: Restart the dialing router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
+      - repair: Restart the router. On 2.0.x, check release notes after 2.0.3 for a fix (openziti/ziti#4264).
+        command: '@restart ziti-router'
+        run-on: the dialing router's host
         warning: restarting drops all connections through this router.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: defect-ziti-3613
     title: Controller panics migrating a standalone database to a cluster

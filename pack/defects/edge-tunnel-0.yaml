@@ -109,7 +109,8 @@ signatures:
     bug: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9], conclusive: false}
     meaning: The running tunneler segfaults when `ziti-edge-tunnel set_log_level` has no argument.
     steps:
-      - repair: 'Specify the level: `ziti-edge-tunnel set_log_level -l <level>`.'
+      - repair: >-
+          Start the tunneler if it is still down, and specify the level: `ziti-edge-tunnel set_log_level -l <level>`.
 
   - id: defect-ziti-tunnel-sdk-c-717
     title: Tunneler crashes with a double free after updating /etc/resolv.conf
@@ -142,7 +143,7 @@ signatures:
       systemd-resolved is running without `resolvectl` or `systemd-resolve`, so the tunneler exits with status 1.
       Fixed versions log a warning and continue.
     steps:
-      - repair: Install `resolvectl` from your distribution's systemd packages.
+      - repair: Install `resolvectl` from your distribution's systemd packages, and start the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-611
     title: 'Tunneler leaks packet buffers: pbuf_alloc failed'
@@ -194,6 +195,7 @@ signatures:
       - prevent: >-
           Until you upgrade, register the tunneler's nameserver (100.64.0.2 by default) after each startup with
           `systemd-resolve --interface={link|<interface>} --set-dns=100.64.0.2`.
+      - confirm: Confirm that a service's hostname resolves on the tunneler's host.
 
   - id: defect-ziti-sdk-c-475
     title: Tunneler hangs at 100% CPU after a service config change
@@ -210,6 +212,7 @@ signatures:
         run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
       - prevent: Until you upgrade, change service configs only in a maintenance window.
+      - confirm: Confirm that the tunneler's CPU use is back to normal, and that you can connect to a service.
 
   - id: defect-ziti-tunnel-sdk-c-519
     title: Containerized tunneler cannot configure the system resolver
@@ -224,6 +227,7 @@ signatures:
       names may not resolve. The error is legitimate on systems with no supported resolver.
     steps:
       - repair: Run the tunneler directly on the host, or add its nameserver to the host manually.
+      - confirm: Confirm that a service's hostname resolves on the tunneler's host.
 
   - id: defect-ziti-sdk-c-456
     title: Tunneler can stop hosting a service after a session request fails
@@ -236,6 +240,8 @@ signatures:
     meaning: If the API session is invalid during a rebind, the tunneler never retries that bind.
     steps:
       - repair: Restart the hosting tunneler if the service has no terminators.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-504

@@ -15,7 +15,10 @@ signatures:
       a new one. Any controller outage causes the same message.
     steps:
       - repair: Restart the tunneler if the identity stays offline while the controller is reachable.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
+      - confirm: Confirm that the identity lists its services, and that you can connect to one.
 
   - id: defect-ziti-sdk-c-840
     title: Tunneler log is flooded with messages for an unknown connection
@@ -30,6 +33,8 @@ signatures:
       messages as a connection closes are normal.
     steps:
       - repair: Restart the tunneler if the flood continues.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1110
@@ -45,7 +50,10 @@ signatures:
       slow readers or heavy UDP traffic.
     steps:
       - repair: Restart the tunneler if the messages continue.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
+      - confirm: Confirm that connections work under load. A quieter log after the upgrade does not prove that.
 
   - id: defect-ziti-sdk-c-819
     title: Hosting tunneler crashes when it loses a service
@@ -221,6 +229,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
+      - confirm: Confirm that the tunneler's CPU use is back to normal, and that you can connect to a service.
 
   - id: defect-ziti-tunnel-sdk-c-883
     title: Tunneler crashes during MFA enrollment

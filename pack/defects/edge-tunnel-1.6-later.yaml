@@ -16,8 +16,8 @@ signatures:
       limit, pinning a CPU core until the OS kills the tunneler.
     steps:
       - prevent: >-
-          Until you upgrade, set a memory limit on the tunneler's service or container, so that only the tunneler is
-          restarted.
+          Limit the tunneler's memory, so that only the tunneler is restarted. For a service, run `sudo systemctl
+          set-property ziti-edge-tunnel MemoryMax=<size>`.
     samples:
       match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 734003200 bytes of undelivered data']
       no-match: ['(812)[      431.207]    WARN ziti-sdk:connect.c:231 close_conn_internal() conn[0.7/Qm3x/Closed] dumping 4096 bytes of undelivered data']
@@ -68,7 +68,9 @@ signatures:
       - failed to get api session
       - failed to get CA bundle from controller
     bug: {issue: openziti/ziti-sdk-c#1114, fixed: [1.18.6], since: '1.11.2', conclusive: false}
-    meaning: A request that the tunneler sends only once after authenticating failed.
+    meaning: >-
+      A request that the tunneler sends only once after authenticating failed. The requests sent with it can fail too,
+      which leaves the identity without services.
     causes:
       - id: api-session
         cause: Until it re-authenticates, the identity may send no posture data and be left without services.
@@ -77,14 +79,20 @@ signatures:
         cause: The identity keeps its current CA bundle until it re-authenticates or refreshes its API session.
         if: {text: [failed to get CA bundle]}
     steps:
-      - repair: >-
-          If the identity has no services once the controller is reachable, disable and re-enable it, or restart the
-          tunneler.
-        warning: restarting drops all connections through this tunneler.
+      - repair: If the identity has no services once the controller is reachable, restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
+        warning: >-
+          restarting drops all connections through this tunneler. To avoid that, disable and re-enable the identity.
         for: api-session
-      - repair: If the network's CA bundle has changed, restart the tunneler once the controller is reachable.
+      - repair: >-
+          If the identity has no services or the network's CA bundle has changed, restart the tunneler once the
+          controller is reachable.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
         for: ca-bundle
+      - confirm: Confirm that the identity lists its services, and that you can connect to one.
 
   - id: defect-ziti-sdk-c-1111
     title: Tunneler crashes after renewing an identity's certificate
@@ -126,6 +134,7 @@ signatures:
       methods indefinitely at 100% CPU. A few messages at startup are harmless.
     steps:
       - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+      - confirm: Confirm that the identity lists its services, and that you can connect to one.
 
   - id: defect-ziti-tunnel-android-484
     title: Android app crashes with BUS_ADRALN on 32-bit ARM
@@ -143,7 +152,8 @@ signatures:
       The crash occurs when the tunnel starts or an identity is added. The fixed version refers to ziti-tunnel, whose
       version the app shows next to its own.
     steps:
-      - prevent: Update the app to a build with ziti-tunnel 1.17.1 or later.
+      - repair: Update the app to a build with ziti-tunnel 1.17.1 or later.
+      - confirm: Open the app, start the tunnel, and confirm that it stays connected.
     samples:
       match:
         - '03-02 08:00:01.250  4100  4122 F libc    : Fatal signal 7 (SIGBUS), code 1 (BUS_ADRALN), fault addr 0xd10c4a21 in tid 4122 (worker), pid 4100 (openziti.mobile)'
@@ -163,6 +173,8 @@ signatures:
       connection causes the same message.
     steps:
       - repair: Restart the tunneler if dials keep failing.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-1005
@@ -203,7 +215,12 @@ signatures:
       The router rejects every attempt, so the service has no terminator there. Any failed bind logs this debug message.
     steps:
       - repair: Restart the hosting tunneler if the terminator is still missing.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
+      - confirm: Confirm that the service is hosted again.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service.
 
   - id: defect-ziti-sdk-c-972
     title: Requests are rejected after a fallback to legacy authentication
@@ -299,6 +316,8 @@ signatures:
       policy change is normal.
     steps:
       - repair: Disable and re-enable the identity, or restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-861
@@ -314,8 +333,13 @@ signatures:
       The tunneler does not retry a bind that failed during the restarts. Any failed bind logs this debug message.
     steps:
       - repair: Restart the hosting tunneler if terminators are still missing.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
       - prevent: Wait a few minutes between controller restarts.
+      - confirm: Confirm that the service is hosted again.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service.
 
   - id: defect-ziti-sdk-c-872
     title: Tunneler crashes loading an identity copied from another host
@@ -389,7 +413,7 @@ signatures:
     bug: {issue: openziti/ziti-sdk-c#1065, fixed: [1.17.1]}
     meaning: The crash occurs while reading an incoming message.
     steps:
-      - prevent: Upgrade the tunneler to 1.17.1 or later, or move to a 64-bit OS.
+      - prevent: Upgrade the tunneler to 1.17.1 or later, or run the arm64 build on a 64-bit OS.
 
   - id: defect-ziti-sdk-c-1025
     title: Tunneler crashes connecting to a router before its identity loads
@@ -420,6 +444,8 @@ signatures:
       token expires.
     steps:
       - repair: Restart the tunneler if the failures continue after the network is back.
+        command: '@restart ziti-edge-tunnel'
+        run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
 
   - id: defect-ziti-sdk-c-977
@@ -451,3 +477,4 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: "{.at|the tunneler's host}"
         warning: restarting drops all connections through this tunneler.
+      - confirm: Confirm that the tunneler's CPU use is back to normal, and that you can connect to a service.

@@ -144,6 +144,7 @@ signatures:
     meaning: Shutdown closes a channel that has not been initialized yet.
     steps:
       - repair: Ignore the panic; no data is lost.
+      - confirm: After the upgrade, confirm that the router's next shutdown logs no panic.
 
   - id: defect-fabric-329
     title: Router panics on a duplicate link at startup
@@ -174,6 +175,8 @@ signatures:
       per open connection.
     steps:
       - repair: Restart the router before it runs out of memory.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
     samples:
       match:
@@ -255,6 +258,7 @@ signatures:
     meaning: The router was stopped before the listener had bound its port.
     steps:
       - repair: Ignore the panic; the router was already shutting down.
+      - confirm: After the upgrade, confirm that the router's next shutdown logs no panic.
 
   - id: defect-fabric-264
     same-as: defect-fabric-264-2
@@ -346,6 +350,7 @@ signatures:
     meaning: 'Stopping the router triggers `reflect.MakeSlice: negative cap`.'
     steps:
       - repair: Ignore the panic; no data is lost.
+      - confirm: After the upgrade, confirm that the router's next shutdown logs no panic.
 
   - id: defect-foundation-207-2
     same-as: defect-foundation-207

@@ -107,6 +107,8 @@ signatures:
       when two routers dial each other at the same time.
     steps:
       - repair: Restart the router that keeps logging this message.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-1645

@@ -86,6 +86,8 @@ signatures:
       run the checks.
     steps:
       - repair: Set the host in the bind point's `address` under `web` to a SAN, often `localhost`, and restart.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-2845

@@ -16,6 +16,7 @@ signatures:
     steps:
       - prevent: Until you upgrade, give each service a unique hostname.
         warning: clients that use the old hostname lose access to the renamed service.
+      - confirm: Confirm that you can connect to both services.
 
   - id: defect-ziti-3769
     title: Router reports no controller available after a certificate renewal
@@ -59,6 +60,8 @@ signatures:
       dialing link` just means that the peer is unreachable.
     steps:
       - repair: If the logged address is outdated, restart the dialing router.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
 
   - id: defect-ziti-3154
@@ -150,10 +153,10 @@ signatures:
     bug: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.4, 2.1.0]}
     meaning: An authenticated client sent a cost header shorter than two bytes. The Go and C SDKs never do this.
     steps:
-      - repair: Restart the router.
-        command: '@restart ziti-router'
+      - repair: Restart the router if it has not restarted automatically.
+        command: '@start ziti-router'
         run-on: "{.at|the router's host}"
-        warning: restarting drops all connections through this router.
+        for: stopped
       - investigate: >-
           Look for a custom client among the identities that use this router. In 1.6, it needs no Bind permission.
 
@@ -181,6 +184,8 @@ signatures:
     see-also: A 1.6 router has the same leak, but its goroutine dumps do not contain `drainDeadlines`.
     steps:
       - repair: Restart the router before it runs out of memory.
+        command: '@restart ziti-router'
+        run-on: "{.at|the router's host}"
         warning: restarting drops all connections through this router.
     samples:
       match:
@@ -318,7 +323,7 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - prevent: Upgrade the router to 1.6.6 or later, or move to a 64-bit OS.
+      - prevent: Upgrade the router to 1.6.6 or later, or run the arm64 build on a 64-bit OS.
 
   - id: defect-sdk-golang-754-2
     same-as: defect-sdk-golang-754

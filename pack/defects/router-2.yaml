@@ -16,9 +16,12 @@ signatures:
       normal just after a controller joins.
     steps:
       - repair: Restart the controllers one at a time.
+        command: '@restart ziti-controller'
+        run-on: each controller's host
         warning: >-
           in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
           and dials pause.
+      - confirm: Reconnect an affected client, and confirm that it can dial a service.
       - prevent: >-
           Schedule a rolling restart of the controllers after each certificate renewal. `systemctl list-timers` shows
           the next `ziti-controller-cert-renewal` run.

@@ -61,6 +61,9 @@ signatures:
       - prevent: >-
           Rebuild the application with sdk-golang 1.5.2 or later. For a router or `ziti tunnel`, upgrade to OpenZiti
           2.0.0 or later.
+      - confirm: Confirm that the service is hosted again.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service.
 
   - id: defect-sdk-golang-999
     title: Dial to a closed SDK listener hangs until it times out

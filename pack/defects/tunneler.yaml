@@ -190,6 +190,9 @@ signatures:
     steps:
       - repair: Restart the tunneler once the controller is reachable.
         warning: restarting drops all connections through this tunneler.
+      - confirm: Confirm that the service is hosted again.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service.
 
   - id: defect-ziti-3154-2
     same-as: defect-ziti-3154

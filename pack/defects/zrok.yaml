@@ -13,7 +13,9 @@ signatures:
     bug: {issue: openziti/zrok#1180, fixed: []}
     meaning: The command needs an enabled environment, and zrok reports this usage error as a panic.
     steps:
-      - repair: Run `zrok2 enable <token>`.
+      - repair: Enable zrok with the account token from the web console.
+        command: zrok2 enable {.token|the account token}
+      - confirm: Confirm that the command that panicked now succeeds.
 
   - id: defect-zrok-1229
     same-as: defect-go-m1cpu-25
