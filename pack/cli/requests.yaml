@@ -134,7 +134,7 @@ signatures:
           To keep using this identity, enroll it in MFA from another client first. The console cannot do this during
           login.
         for: totp-enrollment-required
-      - case: to keep using this identity
+      - case: to work with MFA
         repair: Use the admin console, which prompts for the code in 4.3 and later.
       - case: to use the CLI
         repair: Log in with the identity file of an administrator that does not require MFA.

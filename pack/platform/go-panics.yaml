@@ -36,6 +36,10 @@ signatures:
       - The process hit a bug, which may be fixed in a later version.
     steps:
       - {recipe: recipe-after-crash, with: {function: "{crash.called}"}}
+      - investigate: >-
+          Search {tracker|the program's issue tracker} for {crash.called|the first function in the stack trace}, and
+          upgrade if a later version has a fix. Otherwise, report the full stack trace.
+        for: resolved
     samples:
       match:
         - |-
@@ -214,6 +218,8 @@ signatures:
     steps:
       - repair: Pass the line before `panic:` to `zlog explain`, apply its repair, and start the process.
         recipe: inner-error
+      - investigate: Pass the line before `panic:` to `zlog explain`, to learn why the process exited.
+        for: resolved
     samples:
       match:
         - |-

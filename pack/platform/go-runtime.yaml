@@ -56,6 +56,7 @@ signatures:
       dropped its connections.
     causes:
       - cause: A bug caused concurrent access to a map.
+        resolved-meaning: A bug caused concurrent access to a map.
         if: {text: [concurrent map]}
       - cause: A bug deadlocked every goroutine.
         if: {text: [all goroutines are asleep]}
@@ -70,6 +71,10 @@ signatures:
         for: unreadable-file
       - recipe: recipe-after-crash
         with: {function: "{crash.called}"}
+      - investigate: >-
+          Search {tracker|the program's issue tracker} for {crash.called|the first function in the stack trace}, and
+          upgrade if a later version has a fix. Otherwise, report the full stack trace.
+        for: resolved
     samples:
       match:
         - |-

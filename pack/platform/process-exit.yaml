@@ -291,7 +291,7 @@ signatures:
       - cause: The controller is deadlocked.
         check: '`consecutiveFails` keeps increasing.'
     steps:
-      - investigate: Check whether `consecutiveFails` is increasing.
+      - check: Check whether `consecutiveFails` is increasing.
         command: "@log-recent ziti-controller 1h | grep 'watchdog interval'"
         expect: a count that keeps rising if the loop is stuck. One that returns to 1 means that it is only slow.
         run-on: the controller's host
