@@ -323,8 +323,7 @@ signatures:
       - cause: The command is misspelled.
         check: run `ziti --help`.
     steps:
-      - check: Compare the command's spelling with the commands that this CLI has.
-        command: ziti --help
+      - check: Compare the command's spelling with the list in `ziti --help`.
       - repair: Retry with `ZITI_CLI_LAYOUT=1` set. It selects the original command layout, which most guides use.
         versions: '>=1.5'
       - repair: >-

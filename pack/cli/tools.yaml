@@ -402,6 +402,7 @@ signatures:
         risky: true
       - repair: Remove the leftover test entities with that prefix.
         command: ziti ops verify-traffic --prefix {prefix|the prefix} --cleanup
+        run-on: the host that runs the CLI
         warning: this breaks any test that is still using them.
         versions: <1.4
         risky: true

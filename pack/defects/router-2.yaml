@@ -21,6 +21,8 @@ signatures:
         warning: >-
           in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
           and dials pause.
+        impact: stop
+        member: '{.another}'
       - confirm: Reconnect an affected client, and confirm that it can dial a service.
       - prevent: >-
           Schedule a rolling restart of the controllers after each certificate renewal. `systemctl list-timers` shows

@@ -15,6 +15,7 @@ signatures:
     steps:
       - repair: Enable zrok with the account token from the web console.
         command: zrok2 enable {.token|the account token}
+        run-on: the zrok host
       - confirm: Confirm that the command that panicked now succeeds.
 
   - id: defect-zrok-1229

@@ -649,8 +649,8 @@ signatures:
         check: the error mentions `x509` or `bad certificate`.
     steps:
       - repair: >-
-          Correct the address if it is not the other controller's `advertiseAddress`. Otherwise, pass both controllers'
-          logs to zlog for the repair.
+          Correct the command's address if it is not the other controller's `advertiseAddress`, whose host must be in
+          that controller's SANs. Otherwise, pass both controllers' logs to zlog for the repair.
         recipe: inner-error
       - repair: Run the command again. In Kubernetes, restart the pod instead.
         warning: do not initialize the joining controller; that would bootstrap a second cluster.

@@ -190,16 +190,17 @@ signatures:
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
       - case: you run zrok 2
-        repair: >-
-          Run `zrok2 admin create frontend <logged-id> public`, with `--dynamic` for a `dynamicProxy` frontend, unless
-          an entry was found.
+        repair: Create the frontend, unless an entry was found, with `--dynamic` if it is a `dynamicProxy`.
+        command: zrok2 admin create frontend {.ziti-id|the logged ID} public
+        run-on: the zrok controller's host
         warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
       - case: you run zrok 2
-        repair: Create a namespace that all accounts can use.
-        command: zrok2 admin create namespace --token public --open {.domain|the domain of the shares}
-      - case: you run zrok 2
-        repair: Map it to the frontend.
-        command: zrok2 admin create namespace-frontend public {.frontend-token|the token of the frontend} --default
+        repair: Create a namespace that all accounts can use, and map it to the frontend.
+        command: |-
+          zrok2 admin create namespace --token public --open {.domain|the domain of the shares} &&
+          zrok2 admin create namespace-frontend public {.frontend-token|the token of the frontend} --default
+        run-on: the zrok controller's host
+        warning: these commands also send the admin token to that API endpoint.
       - confirm: Confirm that a new public share gets a URL.
 
   - id: zrok-cannot-use-openziti
