@@ -57,10 +57,13 @@ signatures:
       - cause: The identity does not authenticate with an external JWT signer.
         check: '`ziti-edge-tunnel tunnel_status` lists no `ExtAuthProviders` for it.'
     steps:
-      - check: Find the provider's name under the identity's `ExtAuthProviders`.
+      - check: Look up the identity's file and its provider.
         command: '@tunneler tunnel_status'
+        expect: >-
+          the file under `Identifier`, and the provider under `ExtAuthProviders`. Without a provider, this identity has
+          no browser login.
         run-on: the tunneler's host
-      - repair: Log in with that provider.
+      - repair: Log in with that provider, by opening the URL that this command prints.
         command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
         run-on: the tunneler's host
       - confirm: Confirm that the identity has its services.

@@ -103,6 +103,7 @@ signatures:
         for: not allocate
       - prevent: If the error persists, report it at github.com/openziti/ziti-sdk-c with the operating system's version.
         for: not allocate
+      - confirm: Confirm the fix by connecting to the service again from the client.
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-sdk:e2ee_aes_gcm_wincrypto.c:181 derive_session_keys() BCryptSecretAgreement failed: 0xc000000d'
@@ -124,6 +125,7 @@ signatures:
       - repair: Reconnect. No config change is needed.
       - prevent: >-
           If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.
+      - confirm: Confirm that the new connection completes the transfer that failed.
     see-also: The peer logs the same marker, and routers log the circuit under `connId`.
 
   - id: connection-leftovers
@@ -185,9 +187,11 @@ signatures:
       - cause: The connection's source stopped answering TCP keepalives, as when a LAN client goes offline.
         check: new connections to the same service work.
     steps:
-      - check: 'Check the client''s own network path: measure packet loss to each of its edge routers.'
-        command: ping -c 20 {.router-address|the address of an edge router}
-        expect: 0 lost packets.
+      - check: >-
+          Check the client's own network path: measure packet loss to each of its edge routers, whose addresses `ziti
+          edge list edge-routers -j` shows.
+        command: '@ping 20 {.router-address|the address of an edge router}'
+        expect: no lost packets on a healthy path.
         run-on: the affected host
       - case: packets to several routers are lost
         repair: Repair the client's Wi-Fi, VPN or uplink, or move the client to another network.
@@ -199,6 +203,7 @@ signatures:
       - case: otherwise
         check: Look for errors or a gap in the log at that time.
         command: '@log-recent ziti-router 1h'
+        expect: the usual activity. A busy router whose log stops may be hung.
         run-on: each edge router that the client uses
       - investigate: >-
           Look in the system log for a Wi-Fi, VPN or address change at that time. If there is none, read the edge
@@ -225,16 +230,26 @@ signatures:
     meaning: >-
       The hosting tunneler connected to the server, but reading from it failed. The line does not name the service, and
       the client logs nothing.
+    resolved-meaning: >-
+      The hosting tunneler connected to the server, but reading from it failed, so clients lost those connections.
     causes:
       - cause: The server crashes or rejects the request, or a proxy in front of it has no working backend.
         check: read the server's log.
       - cause: The service uses UDP, and nothing listens on the server's port.
         if: {text: [err = -111]}
     steps:
-      - investigate: >-
-          Read the log of the backend server of {services|the affected service}. An `incoming connection` line points
-          to that service only if it comes milliseconds before the failure.
-      - repair: Fix what that log reports. If a proxy is in front of the server, check its backends.
+      - check: Find the service and its backend server.
+        command: '@log-recent ziti-edge-tunnel 1h | @search-pattern ''incoming connection|err = -'''
+        expect: >-
+          the service and the server's `dst_addr` in the line before each error, if they are only milliseconds apart.
+        run-on: the affected host
+      - investigate: Read the log of the backend server of {services|the affected service}, at the time of an error.
+      - case: the server crashes or rejects the requests
+        repair: Repair the server as its log indicates. OpenZiti needs no change.
+      - case: the server logs nothing
+        repair: >-
+          Restore the backends of the proxy in front of it, or correct the firewall rule that resets the connections.
+      - confirm: Send a request to the service from a client, and confirm that it gets a complete response.
     samples:
       match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] closing']
@@ -254,15 +269,21 @@ signatures:
     meaning: >-
       The server's host answered with ICMP port unreachable. The line does not name the service, and the client logs
       nothing.
+    resolved-meaning: >-
+      The server's host answered with ICMP port unreachable, as it does while nothing listens on the port.
     steps:
-      - investigate: >-
-          Find the service and the server's address in the `incoming connection` line, if one comes milliseconds before
-          the failure. Otherwise, check each hosted UDP service.
+      - investigate: Find the service and its backend server.
+        command: '@log-recent ziti-edge-tunnel 1h | @search-pattern ''incoming connection|err = -111'''
+        expect: >-
+          the service and the server's `dst_addr` in the line before each error, if they are only milliseconds apart.
+          Otherwise, check each hosted UDP service.
+        run-on: the affected host
       - check: Check that the server listens on that UDP port, and start it if not.
         command: sudo ss -lunp
         expect: a row with that port. If the server uses another port, correct the service's host config.
         run-on: the backend server
         for: server-down
+      - confirm: Send a request to the service from a client, and confirm that the server receives it.
     samples:
       match: ['(7)[      130.163]    WARN ziti-sdk:conn_bridge.c:488 on_udp_input() br[1.38] err = -111/connection refused']
       no-match: ['(7)[      130.113]    WARN ziti-sdk:conn_bridge.c:312 on_input() br[1.25] err = -104']
@@ -312,6 +333,7 @@ signatures:
 
   - id: tunneler-connection-limit
     title: Tunneler reached its connection limit
+    resolved-headline: '{subject|The tunneler} was at its connection limit for {duration}'
     category: clients
     severity: error
     program: edge-tunnel
@@ -321,6 +343,7 @@ signatures:
       - unable to allocate UDP pcb - UDP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c
     capture: [limit]
     meaning: At this limit, the tunneler silently drops new intercepted connections.
+    resolved-meaning: The tunneler silently dropped new intercepted connections until others had closed.
     causes:
       - cause: An application is leaking connections.
         check: run `ziti-edge-tunnel ip_dump`.
@@ -328,6 +351,7 @@ signatures:
     steps:
       - check: Find the service with the most open connections (ziti-edge-tunnel 1.1.4 and later).
         command: '@tunneler ip_dump'
+        expect: one row per connection, with its service under `Ziti Service`.
         run-on: the tunneler's host (with sudo on Linux)
       - case: the load is legitimate, such as a batch job
         repair: >-
@@ -359,6 +383,7 @@ signatures:
     harmless:
       - {then: [client-buffers-free], within: 1m}
     meaning: Packets arrived faster than the tunneler could forward them.
+    resolved-meaning: Packets arrived faster than the tunneler could forward them.
     causes:
       - cause: The path to the edge router is slow, which also produces `write delay` messages.
       - cause: A UDP application is sending faster than the network allows.
@@ -369,13 +394,17 @@ signatures:
     steps:
       - investigate: Search the log for `write delay`, which indicates a slow path to the edge router.
         command: "@log ziti-edge-tunnel | @search 'write delay'"
+        expect: no output if the path keeps up.
         run-on: the tunneler's host (Linux package)
         for: not slow-reader
       - investigate: Find the slow application among the open connections (ziti-edge-tunnel 1.1.4 and later).
         command: '@tunneler ip_dump'
         run-on: the tunneler's host (with sudo on Linux)
         for: slow-reader
-      - prevent: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
+      - prevent: >-
+          Limit the rate of the largest transfers, or give the host a faster path to its edge router. TCP recovers
+          automatically, but dropped UDP packets are not resent.
+      - confirm: During the next peak, confirm that the tunneler no longer logs this error.
 
   - id: host-connection-trouble
     title: Hosted service connection failed at the hosting tunneler
@@ -410,6 +439,9 @@ signatures:
     meaning: >-
       One inbound connection could not be bridged to the backend server, or broke mid-transfer. The service is still
       hosted.
+    resolved-meaning: >-
+      Inbound connections could not be bridged to the backend server, or broke mid-transfer. The service remained
+      hosted.
     causes:
       - cause: The client or server closed the connection.
         check: the messages are isolated, and later connections succeed.
@@ -425,7 +457,12 @@ signatures:
         cause: The tunneler could not set up a socket, so it never contacted the server.
         if: {text: [failed to create io context]}
     steps:
-      - prevent: Raise the tunneler's open file limit, which is `LimitNOFILE` in a systemd unit.
+      - prevent: Raise the tunneler's open file limit, which applies from its next restart.
+        command: sudo systemctl edit ziti-edge-tunnel
+        write: |
+          [Service]
+          LimitNOFILE=65535
+        run-on: the affected host
         for: too-many-open
       - check: Test the connection to the backend server.
         command: '@test-port {.host} {.port}'
@@ -435,10 +472,11 @@ signatures:
         for: [connect-fails, not client-side or no-socket]
       - investigate: If the backend server was reachable, read its log for the same time.
         for: not client-side or no-socket
-      - investigate: Read the logs of the client and the edge router for the same time.
+      - investigate: Find out whether the client or this tunneler lost its edge router at that time.
         for: client-side
       - investigate: Read the tunneler's preceding message, which gives the reason.
         for: no-socket
+      - confirm: Send a request to the service from a client, and confirm that it gets a complete response.
 
   - id: host-dial-data-invalid
     title: Hosting tunneler cannot parse a dial's app data
@@ -500,8 +538,9 @@ signatures:
     steps:
       - repair: Make the application enable its identity before it connects.
         for: identity-off
-      - check: 'Check that the identity has access to the service (`Dial: Y`).'
+      - check: Check the identity's access to the service that should have this address.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
+        expect: '`Dial: Y`. With `Dial: N`, the identity has no access.'
         for: no-service-policy
       - check: Check that the service's intercept config covers the dialed address.
         command: ziti edge list service configs {.service} -j
@@ -514,4 +553,9 @@ signatures:
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - case: otherwise
-        repair: Dial an address that the intercept.v1 config covers, or add this address and port to it.
+        repair: Dial an address that the intercept.v1 config covers, or export that config to extend it.
+        command: ziti edge show config {.config|the config name} > config.json
+      - case: otherwise
+        repair: Add the address and port to config.json, and apply it.
+        command: ziti edge update config {.config|the config name} -f config.json
+        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.

@@ -81,7 +81,8 @@ signatures:
         for: not-privileged
         risky: true
       - repair: >-
-          If that is not possible and you only host services, use `run-host`, which needs no TUN device or privileges.
+          If that is not possible and you only host services, start the tunneler with `run-host` instead of `run`. That
+          mode needs no TUN device or privileges.
         for: any
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
@@ -224,15 +225,15 @@ signatures:
         command: systemctl status systemd-resolved
         expect: active (running).
         run-on: the affected host
-      - case: you only host services
-        repair: Use `run-host`, which does not configure DNS.
-        run-on: the affected host
       - case: systemd-resolved is stopped
         repair: Enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
         run-on: the affected host
       - case: it is running
         repair: Install and start D-Bus, or give the tunneler access to the system bus socket.
+        run-on: the affected host
+      - case: neither is possible and you only host services
+        repair: Start the tunneler with `run-host` instead of `run`. That mode does not configure DNS.
         run-on: the affected host
       - confirm: Confirm that the tunneler stays up.
         command: '@tunneler tunnel_status'
@@ -265,6 +266,8 @@ signatures:
         - {field: msg, regex: 'first resolver: (\d+(?:\.\d+){3})'}
     meaning: >-
       The tunneler could not register its nameserver, without which intercepted hostnames do not resolve on this host.
+    resolved-meaning: >-
+      The tunneler could not register its nameserver, so intercepted hostnames did not resolve on this host.
     causes:
       - id: not-writable
         cause: The tunneler is not using systemd-resolved, and its user cannot write the file.
@@ -283,8 +286,8 @@ signatures:
           the tunneler never refreshes that backup, so check its nameservers first; stale ones break DNS on the host.
         for: backup-location
       - repair: >-
-          Back up /etc/resolv.conf and add {address|the tunneler's nameserver} as the first `nameserver`, keeping the
-          others. For a container, use its `--dns` option.
+          Back up /etc/resolv.conf and add {address|the tunneler's nameserver, by default 100.64.0.2,} as the first
+          `nameserver`, keeping the others. For a container, use its `--dns` option.
         command: |-
           sudo cp -n /etc/resolv.conf /etc/resolv.conf.old;
           sudo vi /etc/resolv.conf
@@ -322,12 +325,20 @@ signatures:
       The address is not an IPv4 address, so it was not registered with systemd-resolved. Intercepted hostnames do not
       resolve on this host.
     steps:
-      - repair: Correct the `--dns-ip-range` option, from which the address is derived.
+      - repair: Set a valid IPv4 range, from which the address is derived, in the env file or in `--dns-ip-range`.
+        command: sudoedit /opt/openziti/etc/ziti-edge-tunnel.env
+        write: |
+          ZITI_DNS_IP_RANGE=100.64.0.1/10
+        run-on: the client (Linux package)
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any
+      - confirm: Confirm that an intercepted hostname resolves.
+        command: '@resolve {.intercepted-name|an intercepted hostname}'
+        expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.
+        run-on: the client
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-edge-tunnel:resolvers.c:423 dns_update_systemd_resolved() Failed to translate DNS address. Received: 100.64.0'
@@ -379,6 +390,7 @@ signatures:
 
   - id: tunneler-dns-addresses-used-up
     title: Tunneler's DNS IP pool is exhausted
+    resolved-headline: '{subject|The tunneler} had no free address in its DNS IP pool for {duration}'
     category: clients
     severity: error
     program: edge-tunnel
@@ -406,8 +418,15 @@ signatures:
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any
-      - prevent: Enlarge the range in `ZITI_DNS_IP_RANGE` or `--dns-ip-range`, or it will run out again.
-        warning: an overlapping network becomes unreachable.
+      - prevent: >-
+          Unless the range has been enlarged since, set a larger one, or it will run out again. It applies from the next
+          restart.
+        command: sudoedit /opt/openziti/etc/ziti-edge-tunnel.env
+        write: |
+          ZITI_DNS_IP_RANGE=100.64.0.1/10
+        run-on: the client (Linux package)
+        warning: >-
+          an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use this default range.
         for: resolved
       - confirm: Confirm that an intercepted hostname resolves.
         command: '@resolve {.intercepted-name|an intercepted hostname}'
@@ -429,15 +448,30 @@ signatures:
     harmless-note: This is expected during a network change.
     retried: {limit: 10m, success: [client-reached-controller, client-reached-router]}
     meaning: Queries for non-Ziti names are forwarded upstream, so ordinary DNS resolution may fail on this host.
+    resolved-meaning: >-
+      The tunneler could not forward queries for non-Ziti names, so ordinary DNS lookups may have failed on this host.
     causes:
       - cause: The host is offline.
       - cause: The `--dns-upstream` address is wrong or belongs to a different network.
     steps:
       - check: Check that the host has a network route.
         command: '@show-routes'
-        expect: a default route.
+        expect: a default route. Without one, the host is offline.
         run-on: the client
-      - repair: If `--dns-upstream` is set, correct or remove it, then restart the tunneler.
+      - case: the host is offline
+        repair: Restore its network connection.
+      - case: otherwise
+        repair: >-
+          Set `--dns-upstream` to a DNS server that this network reaches, or remove the option, and restart the
+          tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client
+        warning: this drops all connections through the tunneler, for every identity.
+      - confirm: >-
+          Confirm that a hostname outside OpenZiti resolves through the tunneler, whose nameserver is 100.64.0.2 by
+          default.
+        command: nslookup {.other-name|a hostname outside OpenZiti} {.nameserver|the nameserver of the tunneler}
+        expect: an address, rather than a timeout or REFUSED.
         run-on: the client
 
   - id: tunneler-dns-upstream-invalid
@@ -459,13 +493,20 @@ signatures:
       - cause: The port is out of range.
         if: {text: [server port]}
     steps:
-      - repair: Set `--dns-upstream` to an IPv4 address, without a port.
+      - repair: >-
+          In the command or unit that starts the tunneler, set `--dns-upstream` to an IPv4 address, without a port.
         run-on: the client
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any
+      - confirm: >-
+          Confirm that a hostname outside OpenZiti resolves through the tunneler, whose nameserver is 100.64.0.2 by
+          default.
+        command: nslookup {.other-name|a hostname outside OpenZiti} {.nameserver|the nameserver of the tunneler}
+        expect: an address, rather than a timeout or REFUSED.
+        run-on: the client
     samples:
       match:
         - '(7)[       12.000]    WARN tunnel-cbs:ziti_dns.c:262 ziti_dns_set_upstream() upstream address[dns.example.com] is not IP format'
@@ -507,13 +548,14 @@ signatures:
         check: run `ziti edge list terminators 'service.name="<service>"'`.
       - cause: The hosting application does not support proxied DNS queries.
     steps:
-      - repair: If the domain's MX, SRV and TXT records are not needed, ignore this message.
-      - check: If they are needed, check that the domain's service has a terminator.
+      - check: If you need the domain's MX, SRV or TXT records, check that its service has a terminator.
         command: ziti edge list terminators 'service.name="{.service}"'
         expect: at least one row. Without one, nothing hosts the service.
       - repair: If the service has no terminator, start the hosting tunneler.
+        command: '@start ziti-edge-tunnel'
         run-on: the hosting tunneler's host
         for: stopped
+      - confirm: Repeat the MX, SRV or TXT query on the client, and confirm that it returns the records.
 
   - id: tunneler-routes-failed
     title: Tunneler failed to update a route
@@ -555,8 +597,7 @@ signatures:
     retried: {}
     meaning: >-
       A route may be missing or left behind. Without a route, intercepted traffic may bypass the tunneler, or a
-      controller or router inside an intercepted range may be unreachable. If `cmd{…}` shows `resolvectl`,
-      `resolvconf`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.
+      controller or router inside an intercepted range may be unreachable.
     causes:
       - cause: The host was offline.
       - id: route-spec
@@ -597,7 +638,12 @@ signatures:
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
       - case: otherwise
         repair: >-
-          Fix the error that precedes this message, such as an invalid intercept address, and restart the tunneler.
+          Restart the tunneler while the host is online, so that it adds its routes again. If the preceding error names
+          an invalid address, first correct that in the intercept config.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client
+        warning: this drops all connections through the tunneler, for every identity.
+      - confirm: Confirm the fix by connecting to an intercepted service from this host.
 
   - id: tunneler-routes-file-failed
     title: Tunneler cannot write its route updates to /tmp
@@ -624,6 +670,7 @@ signatures:
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: tmp-unusable
+      - confirm: Confirm the fix by connecting to an intercepted service from this host.
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-edge-tunnel:tun.c:135 process_routes_updates() failed to create temp file for route updates -30/read-only file system'
@@ -650,11 +697,12 @@ signatures:
         check: other packets get through.
     steps:
       - check: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
-        command: printf '%04x %04x\n' {len1} {len2}
+        command: printf '%04x %04x\n' {len1|the IP length} {len2|the pbuf length}
       - repair: >-
           If the lengths are byte-swapped, install or build a tunneler for this CPU's byte order, which `lscpu` shows.
           In ziti-edge-tunnel 0.20.7 and later, the build detects it from the compiler.
         for: byte-swapped
+      - confirm: Confirm the fix by connecting to an intercepted service from this host.
     see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective
@@ -693,3 +741,4 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: this drops connections through the tunneler.
+      - confirm: Confirm the fix by connecting to an intercepted service from this host.

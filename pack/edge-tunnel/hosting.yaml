@@ -19,6 +19,7 @@ signatures:
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
     meaning: Clients cannot reach a service through a tunneler that has not bound it.
+    resolved-meaning: Clients could not reach the service through this tunneler until it had bound the service.
     causes:
       - cause: The identity has no Bind access, or the service was deleted.
         check: run `ziti edge policy-advisor services -q`, and find the service.
@@ -99,11 +100,12 @@ signatures:
         for: controller-unavailable
       - check: Check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service,bound} -q
-        expect: 'OKAY and `Bind: Y` for the hosting identity.'
+        expect: 'OKAY and `Bind: Y` for the hosting identity. For an ERROR row, add `| zlog` to get the repair.'
         for: no-service-policy or no-router-policy or router-offline
       - repair: >-
-          If the log also shows `unable to host service`, fix the missing access. Hosting resumes only when the
-          service list changes.
+          If access is in order but hosting does not resume, restart the hosting application. After `unable to host
+          service`, it retries only when its service list changes.
+        warning: restarting drops all of its connections.
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list terminators 'service.name="{service,bound}"'
         expect: at least one row.
@@ -126,7 +128,8 @@ signatures:
       bound: {field: text, regex: 'server\[[\d.]+\]\((.+?)\) (?:failed|bind) '}
     harmless-note: This is expected around router and controller restarts.
     retried: {limit: 10m, subject: [service], success: [client-reached-router]}
-    meaning: The service is not hosted through this router.
+    meaning: >-
+      The service has no terminator on this router. Clients can reach it only if another router accepted the bind.
     resolved-meaning: The service was not hosted through this router.
     causes:
       - cause: The router is disconnected from the controller or out of sync with it.
@@ -141,13 +144,18 @@ signatures:
         expect: rows with a different router. Without any, the service is down.
       - repair: Wait 30 seconds for the automatic retry.
         for: just-began
-      - investigate: If one router keeps rejecting the bind, check its connection to the controllers.
-        command: '@log-recent ziti-router 1h'
-        run-on: that router's host
-      - check: If every router rejects it, check that the identity still has Bind access.
+      - case: other routers have terminators
+        check: Analyze its log, because it may have lost its controllers.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: the rejecting router's host
+      - case: there are no terminators
+        check: Check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service,bound} -q
-        expect: 'OKAY and `Bind: Y`. An ERROR row says what is missing.'
+        expect: 'OKAY and `Bind: Y`. For an ERROR row, add `| zlog` to get the repair.'
         for: no-service-policy
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list terminators 'service.name="{service,bound}"'
+        expect: a row for the router that rejected the bind.
     see-also: >-
       Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
       `connId` and, in 2.0 and later, the `identityId`.
@@ -183,6 +191,7 @@ signatures:
         if: {text: [connection refused], state: [connect-fails, server-down]}
       - id: connection-timed-out
         cause: Nothing responded at that address.
+        resolved-meaning: Nothing responded at that address, as happens when its host is down or a firewall drops packets.
         if: {text: [connection timed out, no route to host, host is unreachable], state: connect-fails}
       - id: name-unknown
         cause: The server's hostname did not resolve on the tunneler's host.
@@ -191,7 +200,7 @@ signatures:
       - id: denied
         cause: The tunneler's own host denied the connection.
         if: {text: [permission denied, operation not permitted]}
-      - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
+      - cause: From this tunneler's host, the address and port in the host config do not lead to the server.
         check: compare the service's configs with the message.
         after: [write-service-config, dial-config-changed]
       - {id: no-local-port, if: {text: [address not available]}}
@@ -215,7 +224,9 @@ signatures:
         for: through-proxy
       - repair: If the connection should be allowed, permit it in that host's outbound firewall, SELinux or AppArmor.
         for: denied
-      - repair: Find out why the server is not listening, and start it.
+      - repair: >-
+          Find out why the server is not listening, and start it. `sudo ss -ltnp` must then show its port on an address
+          that the tunneler can reach.
         run-on: '{server.host|the server''s host}'
         for: [connection-refused, server-down, not through-proxy]
       - investigate: Read the log of the server, to find out why it was not listening.
@@ -224,6 +235,10 @@ signatures:
       - repair: Start the server's host, or allow the port through the firewalls between it and the tunneler.
         for: [connection-timed-out, server-down, not through-proxy]
         risky: true
+      - investigate: >-
+          Find out whether {server.host|the server's host} was down at that time. If it was up, look for a firewall or
+          route change between it and the tunneler.
+        for: [resolved, connection-timed-out, not through-proxy]
       - repair: Restore the DNS record of {server.host|the server}, or fix the resolver on the tunneler's host.
         for: [name-unknown, not through-proxy]
       - repair: >-
@@ -244,7 +259,8 @@ signatures:
         for: [not known-error or local-error or through-proxy, server-down]
         risky: true
       - repair: >-
-          If the server has a different address or port, correct the host config, which all hosting tunnelers share.
+          If the server has a different address or port, correct them in the host config, which all hosting tunnelers
+          share. This command shows that config.
         command: ziti edge list service configs {service} -j
         for: [server-down, not through-proxy]
     see-also: >-
@@ -253,6 +269,7 @@ signatures:
 
   - id: host-server-name-unknown
     title: Hosting tunneler cannot resolve the backend server's hostname
+    resolved-headline: '{subject} could not resolve the backend server of {services} for {duration}'
     category: clients
     severity: error
     program: edge-tunnel
@@ -265,6 +282,7 @@ signatures:
     capture: [service, client, address]
     retried: {subject: [service]}
     meaning: The DNS lookup failed on the hosting side, so the dial was rejected.
+    resolved-meaning: The DNS lookup failed on the hosting side, so the dials were rejected.
     causes:
       - cause: The name resolves elsewhere but not on the tunneler's host.
         check: run `getent hosts` with the name in the message.
@@ -280,7 +298,10 @@ signatures:
         expect: an address. No output means that the name does not resolve.
         run-on: the hosting tunneler's host
         for: dns-fails
-      - repair: >-
+      - case: the name resolves on other hosts
+        repair: Give the tunneler's host a DNS server that has the name, or an entry in its hosts file.
+      - case: otherwise
+        repair: >-
           Add a DNS record for the name, or use an IP address in the host config, which all hosting tunnelers share.
     see-also: The client sees `rejected by application`.
 
@@ -319,11 +340,20 @@ signatures:
     steps:
       - check: Compare the intercept and host configs.
         command: ziti edge list service configs {service} -j
-      - repair: >-
-          If the intercept config covers too much, narrow it. If the connection should be allowed, widen
-          `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or `allowedSourceAddresses`.
-        warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
+        expect: >-
+          an address, port or protocol that the intercept config covers, but that the host config's `allowed…` lists do
+          not.
+      - repair: Export the host config or, if the connection should stay blocked, the intercept config.
+        command: ziti edge show config {.config|the config name} > config.json
         for: not client-didnt-send
+      - repair: >-
+          In config.json, widen the host's `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
+          `allowedSourceAddresses`, or narrow the intercept. Then apply the file.
+        command: ziti edge update config {.config|the config name} -f config.json
+        warning: >-
+          every client of the service can reach whatever you allow here, so keep the ranges narrow. The file replaces
+          the whole config, so keep a copy of the original.
+        for: [not client-didnt-send, any]
         risky: true
       - repair: Have the application send its destination as app data, or give it a service with a fixed destination.
         for: client-didnt-send
@@ -364,11 +394,16 @@ signatures:
         command: ziti edge list service configs {service} -j
         expect: an address, or a variable such as `$src_ip` for the client's own address.
       - case: the server does not need that source address
-        repair: Remove `sourceIp` from the intercept config.
+        repair: Export that config.
+        command: ziti edge show config {.config|the config name} > config.json
+        for: not eaddrinuse or getaddrinfo
+      - case: the server does not need that source address
+        repair: Remove `sourceIp` from config.json, and apply the file.
+        command: ziti edge update config {.config|the config name} -f config.json
         warning: this locks clients out if the server accepts only that source address.
         for: not eaddrinuse or getaddrinfo
       - case: otherwise
-        repair: Add that address to the hosting tunneler's loopback interface.
+        repair: Add that address to the loopback interface. It lasts until the next reboot.
         command: sudo ip addr add "${SOURCE_IP:?the source address}" dev lo
         run-on: the hosting tunneler's host
         warning: this host can no longer reach a real machine that has that address.
@@ -413,11 +448,12 @@ signatures:
       - cause: The port is missing or not positive.
         if: {text: [invalid port]}
     steps:
-      - check: Review the service's configs.
+      - check: Find the service's host config.
         command: ziti edge list service configs {service} -j
+        expect: one of type host.v1 or host.v2, with its `name` and, under `data`, the setting that the error quotes.
       - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > new.json
-      - repair: Correct the file and apply it. The tunneler picks up the change automatically.
+      - repair: Correct that setting in new.json, and apply the file. The tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f new.json
         warning: the file replaces the whole config for every service that uses it, so save the old one first.
       - repair: Restart the tunneler after correcting `forwardPort`.
@@ -439,7 +475,13 @@ signatures:
     steps:
       - check: Find `dialOptions` in the service's intercept config.
         command: ziti edge list service configs {.service} -j
-      - repair: Set the identity to a string, or the timeout to a number.
+        expect: the config's `name`, and an `identity` that is not a string or a timeout that is not a number.
+      - repair: Export that config.
+        command: ziti edge show config {.config|the config name} > config.json
+      - repair: Make the identity a string or the timeout a number in config.json, and apply the file.
+        command: ziti edge update config {.config|the config name} -f config.json
+        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Connect to the service again, and confirm that the tunneler no longer logs this error.
     samples:
       match:
         - '(7)[       12.000]    WARN tunnel-cbs:ziti_tunnel_cbs.c:297 dial_opts_from_model_map() dial_options.identity has non-string type 2'

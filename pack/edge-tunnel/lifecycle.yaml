@@ -116,7 +116,8 @@ signatures:
     steps:
       - check: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        expect: '`Dial: N` for a client or `Bind: N` for a host, or an error if the service was deleted.'
+        expect: >-
+          `Dial: N` if a client lost its access, `Bind: N` if a host did, or an error if the service was deleted.
         for: no-service-policy
       - case: the service exists and the identity should have access
         repair: >-
@@ -289,6 +290,7 @@ signatures:
     severity: warning
     program: edge-tunnel
     operation: start a tunneler
+    capture: {directory: {field: msg, regex: 'dir\[([^\]]+)\]'}}
     texts:
       - 'failed to scan dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to create config dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
@@ -297,7 +299,20 @@ signatures:
       - cause: The tunneler's user has no access to the directory or one of its parents.
         if: {text: [permission denied]}
     steps:
-      - repair: Create the directory or give the tunneler's user access to it, then restart the tunneler.
+      - check: Check the owner and mode of the directory and its parents.
+        command: sudo namei -l {directory|the directory}
+        expect: access at each level for the tunneler's user, which is `ziti` in the Linux package.
+        run-on: the client
+      - repair: Create the directory if it is missing, or give that user access to it.
+        run-on: the client
+      - repair: Restart the tunneler.
+        command: '@restart ziti-edge-tunnel'
+        run-on: the client
+        warning: this drops all connections through the tunneler, for every identity.
+        for: any
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
         run-on: the client
     samples:
       match:
@@ -339,15 +354,15 @@ diagnoses:
         repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
         command: sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
-        risky: true
-      - case: the file is damaged and has a `.bak` copy or another backup
-        repair: Restore that copy.
+      - case: the file is damaged and has a `.bak` copy
+        repair: Restore that copy, keeping the damaged file.
+        command: sudo cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}
+        run-on: '{node}'
       - case: it is damaged and has no backup
-        repair: Re-enroll the identity with the ziti CLI, which needs no running tunneler.
+        repair: Create a new identity file with the ziti CLI, which needs no running tunneler.
         command: |-
           ziti edge create enrollment ott {.identity} -o new.jwt &&
           ziti edge enroll --jwt new.jwt --out new.json
-        risky: true
       - case: it is damaged and has no backup
         repair: Replace the damaged file with new.json, keeping a backup.
         command: |-
@@ -355,7 +370,6 @@ diagnoses:
           sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
         warning: new.json holds the private key, so delete its other copies.
-        risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'

@@ -39,7 +39,7 @@ signatures:
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: any
-      - confirm: Confirm that the tunneler stays up.
+      - confirm: Confirm that the tunneler responds on its IPC socket.
         command: '@tunneler tunnel_status'
         expect: its status, with a list of identities.
         run-on: the client
@@ -114,9 +114,14 @@ signatures:
         run-on: the client (Linux package)
         warning: this drops all connections through the tunneler, for every identity.
         for: [not no-directory, any]
+      - confirm: Confirm that the tunneler responds on its IPC socket.
+        command: '@tunneler tunnel_status'
+        expect: its status, with a list of identities.
+        run-on: the client
 
   - id: tunneler-crashed
     title: Tunneler crashed
+    resolved-headline: '{subject|The tunneler} crashed and has restarted'
     category: clients
     severity: critical
     program: edge-tunnel
@@ -130,6 +135,8 @@ signatures:
     effect: crashed
     capture: [signal]
     meaning: The tunneler exited, and all of its connections dropped.
+    resolved-meaning: >-
+      All connections through the tunneler were dropped, and its services were unavailable until it restarted.
     causes:
       - cause: The tunneler hit a bug.
       - cause: The process aborted, as it does when an internal consistency check fails.
@@ -280,6 +287,7 @@ signatures:
     meaning: >-
       The device's current process, domain, MAC address or wake data was not delivered, so posture checks use older
       data.
+    resolved-meaning: The device's posture data was not delivered, so posture checks used older data.
     causes:
       - cause: The controller did not respond, or the API session had ended.
         if: {not-text: [failed to update posture]}
@@ -288,6 +296,7 @@ signatures:
         if: {text: [failed to update posture]}
     steps:
       - repair: Wait for the client to resubmit its data. It does not resend the report of a wake or an unlock.
+        for: just-began
       - check: If the error persists, check that the controller responds.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
@@ -297,6 +306,7 @@ signatures:
         command: ziti edge list edge-routers 'true limit none'
         expect: true in the ONLINE column.
         for: failed-update-posture
+      - confirm: Confirm the fix by connecting from this device to a service that has a posture check.
     see-also: Affected dials report `failed posture check`.
 
   - id: posture-data-not-collected
@@ -334,6 +344,7 @@ signatures:
         repair: Correct the posture check.
         warning: devices that pass with the old path lose access to every service that requires this check.
         for: not windows-call-failed
+      - confirm: Confirm the fix by connecting from this device to a service that has a posture check.
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-sdk:posture.c:1105 hash_sha512() failed hashing path[/opt/agent/bin/agent] op[crypto_hash_sha512_final(&sha512, digest)]: -1'
@@ -368,8 +379,8 @@ signatures:
           after the JWT.
       - case: the identity already has a working `.json` file there
         repair: Keep that file; the JWT is no longer needed.
-      - case: the controller was only unreachable
-        repair: Enroll with the same JWT (`ziti-edge-tunnel add`) once it responds.
+      - case: the enrollment error was about the connection, not the token
+        repair: Enroll with the same JWT (`ziti-edge-tunnel add`) once the controller responds.
       - case: otherwise
         repair: Issue a new JWT, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -381,7 +392,7 @@ signatures:
           enrollment` and retry.
       - case: otherwise
         repair: Copy new.jwt to the current directory, and enroll with it.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
+        command: '@tunneler add --identity {.newname|a name for the new identity file} --jwt "$(cat new.jwt)"'
         run-on: the client
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
@@ -461,8 +472,18 @@ signatures:
         run-on: the client (Linux package)
         risky: true
         for: default-directory
-      - repair: Create {directory|the directory in `ZITI_IDENTITY_DIR`}, or give the `ziti` user access to it.
+      - repair: >-
+          Create {directory|the directory in `ZITI_IDENTITY_DIR`} if it is missing, and make the `ziti` user its owner.
+          The service then starts automatically.
+        command: |-
+          sudo mkdir -p "${IDENTITY_DIR:?that directory}" &&
+          sudo chown ziti:ziti "${IDENTITY_DIR:?that directory}"
+        run-on: the client (Linux package)
         for: not default-directory
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     samples:
       match:
         - '{"level":"error","msg":"ERROR: identity directory ''/opt/openziti/etc/identities'' is not readable or executable (listable)"}'

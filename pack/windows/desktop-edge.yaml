@@ -12,6 +12,8 @@ signatures:
       - forcefully stopping ziti-edge-tunnel as it has been blocked for too long # desktop-edge-win/ZitiUpdateService/UpdateService.cs, from 2.4.1.0
     meaning: >-
       The monitor service killed ziti-edge-tunnel after repeated missed aliveness checks, dropping all connections.
+    resolved-meaning: >-
+      The monitor service killed ziti-edge-tunnel after repeated missed aliveness checks, which dropped all connections.
     causes:
       - cause: The tunneler was still loading thousands of services, and 2.5.1.0 and earlier wait only 15 seconds.
         check: the tunneler's log shows services loading until it was killed.
@@ -33,10 +35,10 @@ signatures:
       - prevent: If Ziti Desktop Edge is older than 2.5.1.1, upgrade it, so that it waits a minute.
         run-on: the client
         for: resolved
-      - confirm: Confirm that the service is running.
-        command: Get-Service ziti
-        expect: Running, also after several minutes.
-        run-on: the client (PowerShell)
+      - confirm: After several minutes, confirm that the tunneler has not been restarted again.
+        command: Get-Process ziti-edge-tunnel | Select-Object StartTime
+        expect: the time of the repair, and no later.
+        run-on: the client (PowerShell as administrator)
     see-also: '`appears blocked and has been for N times` precedes this message.'
 
   - id: windows-tunneler-down
@@ -54,6 +56,8 @@ signatures:
     harmless:
       - {then: [windows-monitor-connected], within: 10s}
     meaning: The monitor lost its connection to the tunneler without a shutdown notice.
+    resolved-meaning: >-
+      The tunneler exited without a shutdown notice, so its services were unavailable until it restarted.
     causes:
       - cause: The tunneler crashed.
         check: its log ends abruptly.
@@ -111,11 +115,18 @@ signatures:
     steps:
       - check: List the NRPT rules.
         command: Get-DnsClientNrptRule
+        expect: a rule for each intercepted hostname, with `ziti-edge-tunnel` in its comment.
         run-on: the client (PowerShell)
-      - repair: If they are missing or stale, let the tunneler run PowerShell, then restart the service.
+      - repair: >-
+          If they are missing or stale, put PowerShell on the system PATH or exempt the tunneler in the software that
+          blocks it. Then restart the service.
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: restarting drops all connections through the tunneler.
+      - confirm: Confirm that an intercepted hostname resolves.
+        command: Resolve-DnsName {.intercepted-name|an intercepted hostname}
+        expect: an address in the tunneler's DNS range, by default 100.64.0.0/10.
+        run-on: the client (PowerShell)
 
   - id: windows-housekeeping-failed
     title: Tunneler could not flush the Windows DNS cache or update its log link
@@ -280,6 +291,7 @@ signatures:
         run-on: the client (PowerShell as administrator)
       - repair: Download the new version again from the official releases, and install it manually.
         run-on: the client
+      - confirm: Confirm that the UI shows the new version.
 
   - id: windows-upgrade-sentinel-not-started
     title: Ziti Desktop Edge could not start its upgrade sentinel
@@ -312,9 +324,11 @@ signatures:
         run-on: the client
       - check: Find the directory that is in use.
         command: sc.exe qc ziti
+        expect: the directory in `BINARY_PATH_NAME`.
         run-on: the client (PowerShell)
       - repair: >-
-          If another of them is left over from an older Desktop Edge, and not used by a different product, remove it.
+          If another `NetFoundry` directory is left over from an older Desktop Edge, and not used by a different
+          product, remove it.
         run-on: the client
         risky: true
       - confirm: Confirm that the UI shows the new version.
@@ -357,11 +371,13 @@ signatures:
         check: read the tunneler service's log at that time.
         if: {not-text: [JWT is invalid]}
     steps:
-      - repair: Get a one-time token (OTT) enrollment JWT for the identity, and select that file.
+      - repair: Get a one-time token (OTT) enrollment JWT for the identity.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
         for: jwt-invalid
       - investigate: Find the reason in the tunneler's log.
         run-on: the client
       - repair: If the token has expired or was used, ask the network administrator for a new one.
+      - confirm: Add the identity again, and confirm that Ziti Desktop Edge lists it.
 
   - id: windows-address-not-reached
     title: Ziti Desktop Edge cannot reach the controller URL
@@ -400,6 +416,7 @@ signatures:
         run-on: the client
       - repair: If the certificate is not trusted, enroll with a JWT instead.
         run-on: the client
+      - confirm: Add the identity again, and confirm that Ziti Desktop Edge lists it.
 
   - id: windows-settings-not-restored
     title: Ziti Desktop Edge could not restore its update settings after a Windows upgrade
@@ -445,3 +462,4 @@ signatures:
         command: Restart-Service ziti
         run-on: the client (PowerShell as administrator)
         warning: restarting drops all connections through the tunneler.
+      - confirm: Confirm the fix by connecting to an intercepted service from this host.
