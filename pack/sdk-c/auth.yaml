@@ -31,8 +31,9 @@ signatures:
         cause: The identity provider's token matches no signer or identity.
         if: {text: [ext-jwt]}
     steps:
-      - investigate: Repeat the attempt, then find the reason in the controller's log.
-        command: '@log-recent ziti-controller 10m'
+      - investigate: Find the reason for the rejection in the controller's log.
+        command: '@log-recent ziti-controller 1h'
+        expect: a rejection at the time of the error, for example of an expired or unknown certificate.
         run-on: the controller's host
         for: peer-error-unknown
       - check: Check that the identity exists and is enabled.
@@ -42,9 +43,11 @@ signatures:
         repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        repair: Recreate it.
         command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
+      - case: the identity was deleted by mistake
+        recipe: recipe-use-identity-token
       - case: many identities failed at once
         check: Rule out a database rollback or a changed auth policy before you enroll any again.
       - case: its certificate has expired or is not on record
@@ -144,13 +147,13 @@ signatures:
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false. Otherwise, skip to the repair.
         for: not external-provider or controller-down or controller-unavailable
-      - check: Check that the controller is reachable.
+      - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
         for: [not external-provider or controller-answered, connect-fails]
-      - investigate: Repeat the attempt, then find the reason in the controller's log.
-        command: '@log-recent ziti-controller 10m'
+      - investigate: Find the reason for the rejection in the controller's log.
+        command: '@log-recent ziti-controller 1h'
         expect: a rejection, for example of an expired or unknown certificate, or a request for MFA.
         run-on: the controller's host
         for: [not external-provider or controller-down or controller-unavailable, peer-error-unknown]
@@ -159,7 +162,7 @@ signatures:
         for: not external-provider or controller-down or controller-unavailable
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        repair: Recreate it, and enroll the client with new.jwt, using the `add` command below.
         command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         for: not external-provider or controller-down or controller-unavailable
         risky: true
@@ -188,9 +191,14 @@ signatures:
     causes:
       - cause: The controller's `edge.api.sessionTimeout` is very short.
     steps:
-      - prevent: Raise `edge.api.sessionTimeout`, for example to 30m, and restart the controller.
+      - prevent: Raise `sessionTimeout` in the existing `edge.api` section of the config, and restart the controller.
+        write: |
+          edge:
+            api:
+              sessionTimeout: 30m
         run-on: the controller's host
         warning: restarting a standalone controller interrupts authentication and new dials.
+      - confirm: Confirm that the client no longer logs this warning when it next authenticates.
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:ziti.c:1555 ziti_set_api_session() ztx[0] api session expiration window is set too small (<120) and may cause issues with connectivity and api session maintenance, defaulting api session refresh delay [60s]'
@@ -198,6 +206,7 @@ signatures:
   - id: client-login-lost
     symptom: true
     title: Client's API session is no longer valid or could not be used
+    resolved-headline: '{subject|The client} could not use its API session for {duration}'
     category: clients
     severity: warning
     program: sdk-c
@@ -227,14 +236,16 @@ signatures:
         for: just-began
       - check: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-        expect: one identity, with `disabled` false.
+        expect: one identity, with `disabled` false. An empty `data` list means that it was deleted.
       - case: the identity was disabled by mistake
         repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        repair: Recreate it.
         command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
+      - case: the identity was deleted by mistake
+        recipe: recipe-use-identity-token
       - case: the controller does not respond
         repair: Start the controller, or restore the path to it.
         for: connect-fails
@@ -246,6 +257,7 @@ signatures:
 
   - id: client-stuck-without-login
     title: Client has no API session
+    resolved-headline: '{subject|The client} had no API session for {duration}'
     category: clients
     severity: warning
     symptom: true
@@ -279,10 +291,7 @@ signatures:
         warning: restarting drops the connections of every identity on this tunneler.
       - prevent: If this recurs, upgrade the tunneler.
         run-on: the client
-      - confirm: Confirm that the identity has its services.
-        command: '@tunneler tunnel_status'
-        expect: a `Services` list under the identity.
-        run-on: the client
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
     see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.18.5 fixed stuck
       OIDC refresh requests (openziti/ziti-sdk-c#1117).
@@ -337,6 +346,7 @@ signatures:
     meaning: >-
       A request failed, stalled or could not start. The client retries failed requests with backoff, and
       re-authenticates if the session expires first.
+    resolved-meaning: Requests to get or refresh the session failed, and the client kept retrying.
     causes:
       - cause: The controller or identity provider is unreachable, which shows as a negative error code.
       - cause: The refresh token expired or was revoked, which shows as HTTP 400 or 401.
@@ -367,6 +377,7 @@ signatures:
     steps:
       - prevent: If the identity loses its services when the token expires, upgrade the client.
         run-on: the client
+      - confirm: Confirm that the identity's services still work after its first token has expired.
     samples:
       match:
         - '(7)[       12.000]   ERROR ziti-sdk:oidc.c:573 oidc_client_set_tokens() oidc[internal] `expires_in` is missing from response'
@@ -383,6 +394,7 @@ signatures:
     meaning: >-
       API sessions may appear to expire early or late, and valid certificates may be treated as expired or not yet
       valid.
+    resolved-meaning: While the clocks differed, API sessions and certificates could appear to expire early or late.
     causes:
       - cause: The client has no time synchronization, or its clock stopped during sleep.
         check: run `timedatectl`.
@@ -400,6 +412,10 @@ signatures:
         warning: >-
           moving a controller's clock forward can expire API sessions immediately, forcing clients to re-authenticate.
         if: {platform: linux}
+      - confirm: Confirm that both clocks agree.
+        command: '@show-clock'
+        expect: the same time, to within a few seconds.
+        run-on: the client and the controller
 
   - id: client-session-expired-locally
     title: API session has expired according to the client's clock
@@ -468,6 +484,7 @@ signatures:
       identity-file: {field: msg, regex: '^ztx\[([^\]]+?\.json)[/\]]'}
     retried: {limit: 10m, success: [client-logged-in-by-browser], once: true}
     meaning: Authentication did not complete, and an identity has no services without an API session.
+    resolved-meaning: The browser login did not complete, so the identity had no services until a later one did.
     causes:
       - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
         if: {text: [redirect_uri was not called in time]}
@@ -521,6 +538,7 @@ signatures:
           a new issuer, audience or claims property locks out users who can log in now. Never use another
           application's audience; its tokens would be accepted too.
         for: not no-token
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: client-signer-unusable
     title: Client cannot use an external JWT signer for OIDC login
@@ -609,10 +627,18 @@ signatures:
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: The request to the controller failed, so the client cannot offer a browser login.
     steps:
-      - check: Check that the controller is reachable, and start it or restore the connection if it is not.
+      - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version.
         run-on: the client
+        for: connect-fails
+      - case: the controller is stopped
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+        for: connect-fails
+      - case: it is running but the test fails
+        repair: Restore the client's DNS or its network path to the controller.
         for: connect-fails
     samples:
       match:
@@ -635,6 +661,7 @@ signatures:
     harmless-note: One occurrence is expected while a controller restarts.
     retried: {limit: 10m, once: true}
     meaning: The controller advertised OIDC, but discovery failed, so the identity could not authenticate.
+    resolved-meaning: The controller advertised OIDC, but discovery failed, so the identity could not authenticate.
     causes:
       - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.
         check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'

@@ -22,8 +22,9 @@ signatures:
           this method.
         check: run `ziti edge list identities 'name="<identity>"' -j`.
     steps:
-      - investigate: If the error persists, find the reason in the controller's log.
+      - investigate: Find the reason for the rejection in the controller's log.
         command: '@log-recent ziti-controller 10m'
+        expect: a rejection at the time of the error, for example of an expired or unknown certificate.
         run-on: the controller's host
       - check: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
@@ -33,12 +34,13 @@ signatures:
         warning: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll the client with new.jwt (`ziti-edge-tunnel add`).
+        repair: Recreate it, and enroll the client with new.jwt, using the `add` command below.
         command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: its certificate has expired or is not on record
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: sdk-code-not-authorized
     title: Client has no valid API session (ZITI_NOT_AUTHORIZED)
@@ -61,9 +63,9 @@ signatures:
     steps:
       - repair: Wait a few seconds for `{quote:client-connected}`, which confirms that the identity has recovered.
         for: just-began
-      - investigate: If the error persists, read the preceding authentication messages.
-        command: '@log-last ziti-edge-tunnel 50'
-        run-on: the client (Linux package)
+      - investigate: Analyze the tunneler's full log, whose earlier lines say why it lost its API session.
+        command: '@log-recent ziti-edge-tunnel 1h | zlog'
+        run-on: the client
     see-also: Before C SDK 0.33.0, this code was also used for every authentication failure.
 
   - id: sdk-code-invalid-posture
@@ -81,10 +83,14 @@ signatures:
       - cause: An MFA, process, OS version, domain or MAC address check failed.
         check: run `ziti edge list posture-checks`.
     steps:
-      - check: List the posture checks to find the unmet requirement.
-        command: ziti edge list posture-checks 'true limit none'
-      - repair: Meet the requirement, for example by entering an MFA code, starting the process or updating the OS.
-        run-on: the client
+      - check: Find the posture checks that the service's policies require, and what each demands.
+        command: |-
+          ziti edge list service service-policies {.service}
+          ziti edge list posture-checks 'limit none'
+        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
+      - repair: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
+        run-on: the user's device
+      - confirm: Confirm the fix by connecting to the service again from the client.
 
   - id: sdk-code-mfa-exists
     title: MFA enrollment already exists (ZITI_MFA_EXISTS)
@@ -117,6 +123,7 @@ signatures:
         run-on: the client (with sudo on Linux)
       - repair: If every code is rejected, enable automatic time synchronization.
         run-on: the authenticator device and the controller's host
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: sdk-code-mfa-not-enrolled
     title: MFA enrollment is incomplete (ZITI_MFA_NOT_ENROLLED)
@@ -140,6 +147,10 @@ signatures:
         warning: >-
           store the recovery codes safely. If you lose both them and the authenticator, you are locked out until an
           administrator resets MFA.
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
 
   - id: sdk-code-not-found
     title: Service, session or identity not found (ZITI_NOT_FOUND)
@@ -158,7 +169,8 @@ signatures:
     steps:
       - check: Check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
+        expect: >-
+          OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. For an ERROR row, add `| zlog` to get the repair.
       - repair: If it has access and the error persists, turn the identity off and on.
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
@@ -167,6 +179,7 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: sdk-code-disabled
     title: Identity is disabled in the client (ZITI_DISABLED)
@@ -256,12 +269,16 @@ signatures:
       - cause: A third-party CA enrollment omitted `--key` or used the wrong key.
       - cause: The application was configured with a mismatched pair.
     steps:
-      - check: Compare the public key hashes, which must be identical.
-        command: openssl x509 -noout -pubkey -in {.cert|the certificate file} | sha256sum; openssl pkey -pubout -in {.key|the key file} | sha256sum
+      - check: Compare the public keys of the certificate and the private key.
+        command: |-
+          openssl x509 -noout -pubkey -in {.cert|the certificate file} | sha256sum
+          openssl pkey -pubout -in {.key|the key file} | sha256sum
+        expect: identical hashes for a matching pair. Otherwise, find the key that the certificate was issued for.
         run-on: the client
       - repair: Enroll again with the matching key and a new file name for `-i`.
         command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file} -c {.cert|the certificate file}'
         run-on: the client
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-cert-in-use
     title: 'Enrollment failed: certificate already in use'
@@ -276,10 +293,14 @@ signatures:
       - cause: The same key and certificate were used for two enrollments.
     steps:
       - check: Find the identity that uses the certificate, giving the fingerprint in lower case without colons.
-        command: openssl x509 -in {.cert|the certificate} -noout -fingerprint -sha1; ziti edge list authenticators 'certFingerprint="{.fingerprint}"'
+        command: |-
+          openssl x509 -in {.cert|the certificate} -noout -fingerprint -sha1
+          ziti edge list authenticators 'certFingerprint="{.fingerprint}"'
+        expect: one row. If that identity is this device's, it is already enrolled; use its identity file.
       - repair: Issue a separate key and certificate for this device, and enroll with them.
         run-on: the client
         warning: do not delete the other identity to free the certificate; that locks out its device.
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-cert-failed-validation
     title: 'Enrollment failed: certificate is not from a trusted CA'
@@ -304,7 +325,7 @@ signatures:
         expect: a row for the CA, with V (verified) among its flags.
       - case: the CA is unverified
         repair: Verify it with its certificate and key.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca-cert|its certificate file} --cakey {.ca-key|its key file}
         run-on: the host that holds that CA's key
         warning: do not copy the CA's private key to another host to do this.
       - case: you enroll without a one-time token and the CA is not listed or lacks the `A` flag
@@ -313,6 +334,9 @@ signatures:
         risky: true
       - case: a proxy or load balancer terminates TLS
         repair: Switch it to TLS passthrough.
+      - case: otherwise
+        repair: Get an unexpired client certificate from that CA, and append its intermediate CAs to the file.
+      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
 
   - id: sdk-code-missing-cert-claim
     title: Client certificate is missing the externalId claim
@@ -336,6 +360,7 @@ signatures:
         warning: >-
           a new claim locks out every device of this CA whose identity lacks the matching `externalId`, including
           those enrolled by fingerprint.
+      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
 
   - id: sdk-code-external-login-required
     title: External login required (ZITI_EXTERNAL_LOGIN_REQUIRED)
@@ -349,8 +374,9 @@ signatures:
     causes:
       - cause: This is the first login, or the provider's token has expired.
     steps:
-      - repair: Log in through the application.
+      - repair: Start the login in the application, and complete it on the identity provider's page in the browser.
         run-on: the client
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
     see-also: C SDK applications log this error; ziti-edge-tunnel logs `ext auth event received` instead.
 
   - id: sdk-code-already-enrolled
@@ -368,12 +394,17 @@ signatures:
       - cause: The user enrolled earlier on this or another device, or an administrator created the identity.
         check: run `ziti edge list identities 'externalId="<user>"'`.
     steps:
-      - repair: Use the existing identity file instead of enrolling again.
+      - check: Look for the identity file of the earlier enrollment.
         command: sudo ls -l /opt/openziti/etc/identities
+        expect: a `.json` file for this network. If there is one, use it instead of enrolling again.
         run-on: the client (Linux package)
       - repair: If there is no identity file, add the controller by URL and log in to the identity provider.
         command: '@tunneler add -i {.newname|a new name} -u https://{.host}:{.port}'
         run-on: the client, with the tunneler running (use sudo on Linux)
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
 
   - id: sdk-code-enrollment-not-allowed
     title: Enrollment is not allowed (ZITI_ENROLLMENT_NOT_ALLOWED)
@@ -409,6 +440,7 @@ signatures:
         command: ziti edge create identity {.name|a name for the identity} -o new.jwt
       - case: otherwise
         recipe: recipe-use-identity-token
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-api-session-invalid
     title: Edge router rejected a refreshed API session
@@ -430,6 +462,9 @@ signatures:
     steps:
       - repair: Wait a few seconds for the client to reconnect.
         for: just-began
-      - check: If the error persists, check whether it involves only one router and whether that router is online.
+      - check: Check that the router in the preceding `failed to update token` line is online.
         command: ziti edge list edge-routers 'true limit none'
-        expect: true in the ONLINE column.
+        expect: ONLINE true. An offline router does not learn of new API sessions.
+      - investigate: Analyze the router's log for the reason, such as a lost control channel or a wrong clock.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: that router's host

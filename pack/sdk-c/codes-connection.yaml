@@ -16,11 +16,13 @@ signatures:
     harmless-note: This is expected for a minute after startup or sleep.
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: The client did not get a usable response from the controller (error -16).
+    resolved-meaning: >-
+      The client got no usable response from the controller, so it could not authenticate or update its services.
     causes:
       - cause: The network or controller is down, the address is wrong or the TLS handshake failed.
       - cause: The controller returned an error because it is overloaded or has no leader.
     steps:
-      - check: Check that the controller is reachable.
+      - check: Check that the controller is reachable at the `ztAPI` address in the identity file.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version. Otherwise, start the controller or restore the path to it.
         run-on: the client
@@ -97,14 +99,14 @@ signatures:
       - check: Check the identity's Dial and Bind permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
-      - check: Find the identity roles that the service's policies use.
-        command: ziti edge list service-policies 'true limit none'
-      - repair: If the identity should have access, add a matching role attribute to its existing ones.
-        command: ziti edge update identity {.identity} -a {.old-role},{.new-role}
-        warning: >-
-          this replaces all role attributes, so omitting one revokes its access; `ziti edge list identities` shows the
-          current list. Check what else the new attribute grants.
+      - repair: >-
+          If the identity should have access but has none, create a policy. For a host, use `Bind` instead of `Dial`.
+        command: |-
+          ziti edge create service-policy {.policy|a name for the new policy} Dial \
+            --identity-roles @{.identity} --service-roles @{.service}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
+      - confirm: Confirm the fix by connecting to the service again from the client.
 
   - id: sdk-code-eof
     title: Peer closed the connection (ZITI_EOF)
@@ -129,6 +131,7 @@ signatures:
     harmless-note: One timeout after sleep or a network change is harmless if the next attempt succeeds.
     retried: {}
     meaning: The client received no response before its deadline (error -20).
+    resolved-meaning: The client received no response before its deadline (error -20).
     causes:
       - cause: The client was not connected to any edge router.
       - cause: The hosting application or its backend server is slow.
@@ -138,7 +141,7 @@ signatures:
         run-on: the client (Linux package)
       - check: If the client had no edge router, check that one is online.
         command: ziti edge list edge-routers
-        expect: true in the ONLINE column.
+        expect: ONLINE true. Otherwise, start a router.
       - check: If a router was connected, check the load on the hosting application and its backend server.
         command: uptime
         expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
@@ -156,6 +159,8 @@ signatures:
     harmless-note: This is expected after sleep or a planned restart.
     retried: {limit: 10m, success: [client-reached-router, client-edge-router-given-up]}
     meaning: The connection to the edge router closed unexpectedly (error -21).
+    resolved-meaning: >-
+      The connection to the edge router closed unexpectedly, which dropped the service connections that used it.
     causes:
       - cause: The router restarted, the network changed or the TLS handshake failed.
     steps:
@@ -163,7 +168,10 @@ signatures:
         for: just-began
       - check: If the client does not reconnect, check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
-        expect: true in the ONLINE column.
+        expect: ONLINE true. Otherwise, start the router.
+      - investigate: If the router was running, analyze its log for the reason.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: that router's host
 
   - id: sdk-code-invalid-state
     title: Client is in an invalid state (ZITI_INVALID_STATE)
@@ -208,11 +216,12 @@ signatures:
       - investigate: Read the preceding log line to tell a method mismatch from a missing key.
         command: '@log-last ziti-edge-tunnel 50'
         run-on: the client (Linux package)
-      - check: Check whether the service requires encryption.
-        command: ziti edge list services 'name="{.service}"'
-        expect: true in the ENCRYPTION REQUIRED column if it does.
-      - repair: Use the same version and encryption mode.
+      - repair: >-
+          Install the same version and use the same encryption mode. After a missing key, restart both so that they
+          reload the service's encryption setting.
         run-on: the client and the hosting tunneler
+        warning: restarting drops all connections through the tunneler.
+      - confirm: Confirm the fix by connecting to the service again from the client.
 
   - id: sdk-code-conn-closed
     title: Connection to the service was closed (ZITI_CONN_CLOSED)
@@ -229,9 +238,9 @@ signatures:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
       - cause: The edge router connection dropped during the dial, as shown by a preceding `failed to connect [`.
     steps:
-      - investigate: Troubleshoot the error in the preceding `failed to connect` line, if there is one.
-        command: '@log-last ziti-edge-tunnel 50'
-        run-on: the client (Linux package)
+      - investigate: Analyze the tunneler's full log, in which a preceding `failed to connect` line has the reason.
+        command: '@log-recent ziti-edge-tunnel 1h | zlog'
+        run-on: the client
 
   - id: sdk-code-alloc-failed
     title: Client is out of memory (ZITI_ALLOC_FAILED)
@@ -248,6 +257,7 @@ signatures:
     steps:
       - check: Check free memory and the largest processes.
         command: free -m; ps aux --sort=-rss | head
+        expect: the free memory under `available`, and the largest processes first.
         run-on: the client
       - repair: Add memory to the host or container, or stop unneeded processes.
         run-on: the client
@@ -281,6 +291,7 @@ signatures:
           ENROLLMENT_EXPIRED.
       - cause: If no such message precedes it, the client has a bug.
     steps:
-      - investigate: Troubleshoot the code in the preceding `unmapped error code` message.
-        command: '@log-last ziti-edge-tunnel 50'
-        run-on: the client (Linux package)
+      - investigate: >-
+          Analyze the tunneler's full log, in which a preceding `unmapped error code` line has the real error.
+        command: '@log-recent ziti-edge-tunnel 1h | zlog'
+        run-on: the client

@@ -23,14 +23,18 @@ signatures:
         expect: a file that the tunneler's user can read.
         run-on: the client
       - case: the file was moved or is unreadable
-        repair: Correct the path or its permissions.
+        repair: Correct the path or its permissions, and start the client again.
         run-on: the client
       - case: it was deleted and you have a backup, such as its `.bak` copy
-        repair: Restore the backup.
+        repair: Copy the backup to that path, and start the client again.
         run-on: the client
       - case: otherwise
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     see-also: '`ziti_service_get_config` returns the same code if a service has no config of the requested type.'
 
   - id: sdk-code-jwt-not-found
@@ -48,6 +52,7 @@ signatures:
       - repair: Correct the path to the JWT file, or its permissions.
         command: ls -l {.file|the full path of the token file}
         run-on: the client
+      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
 
   - id: sdk-code-jwt-invalid
     title: Enrollment token is invalid (ZITI_JWT_INVALID)
@@ -69,10 +74,7 @@ signatures:
         command: sudo ls -l /opt/openziti/etc/identities
         expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
-      - check: Check that the identity exists and whether it has a pending enrollment.
-        command: ziti edge list enrollments 'true limit none'; ziti edge list identities 'name="{.identity}"'
-        expect: the identity, and no enrollment for it.
-      - repair: If it has a pending enrollment, which would block a new token, delete that.
+      - repair: If `ziti edge list enrollments` shows one for this identity, delete it, because it blocks a new token.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
@@ -108,10 +110,12 @@ signatures:
     causes:
       - cause: A proxy that holds the controller's key returned something other than the CA bundle.
     steps:
-      - check: Check that the controller returns a long base64 string rather than a web page.
+      - check: Request the CA bundle from the controller's address.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the client
       - repair: If a proxy responds, route the address directly to the controller and enroll again.
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-jwt-verification-failed
     title: Enrollment JWT verification failed
@@ -129,12 +133,17 @@ signatures:
       - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
         check: run `openssl s_client -connect <host>:<port> -showcerts`.
     steps:
-      - investigate: Read the preceding lines of the enrollment output for the underlying error.
       - check: Check which certificate is served at the controller's address.
-        command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
+        command: '@inspect-certificate {.host} {.port}'
+        expect: your network's own CA as the issuer. An error means that the controller is unreachable.
         run-on: the client
-      - repair: Once the controller is reachable, retry with the same token before it expires.
+      - case: the controller is unreachable
+        repair: Start it, or restore the client's DNS or its network path to it.
+      - case: a proxy or load balancer presents the certificate
+        repair: Pass TLS through to the controller.
+      - repair: Retry with the same token before it expires.
         run-on: the client
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-enrollment-method-unsupported
     title: Unsupported enrollment method
@@ -151,14 +160,19 @@ signatures:
       - cause: The controller is unreachable, or the system trust store does not trust its certificate.
       - cause: The controller is too old to serve a network JWT.
     steps:
-      - check: Request the network JWT, and correct the URL or the connection if that fails.
+      - check: Request the network JWT.
         command: '@curl https://{.host}:{.port}/edge/client/v1/network-jwts'
+        expect: JSON with a `token`. If the connection fails, correct the URL or restore the path, and enroll again.
         run-on: the client
       - repair: If the certificate is untrusted or the path is not found, issue an enrollment token instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-      - repair: Enroll with the new token.
-        command: '@tunneler add --jwt "$(cat new.jwt)" --identity {.newname|a new name}'
-        run-on: the client, with the tunneler running (use sudo on Linux)
+      - repair: If you issued a token, copy new.jwt to the current directory, and enroll with it.
+        command: '@tunneler add --identity {.newname|a name for the new identity file} --jwt "$(cat new.jwt)"'
+        run-on: the client
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
 
   - id: sdk-code-enrollment-certificate-required
     title: Enrollment requires a client certificate
@@ -192,6 +206,7 @@ signatures:
     steps:
       - investigate: Look for the reason in the preceding `tlsuv` messages.
       - repair: Unlock the keychain or security module, or enroll without it.
+      - confirm: Repeat the enrollment, and confirm that it writes an identity file.
 
   - id: sdk-code-key-load-failed
     title: Client cannot load its private key (ZITI_KEY_LOAD_FAILED)
@@ -209,6 +224,7 @@ signatures:
     steps:
       - check: Check that the file exists, is readable by the client and contains a key.
         command: sudo ls -l {.file|the full path of the key file}; sudo head -1 {.file|the full path of the key file}
+        expect: a file that the client's user can read, with `PRIVATE KEY` in its first line.
         run-on: the client
       - repair: Correct the path, the permissions or the security module's PIN.
         run-on: the client
@@ -228,6 +244,7 @@ signatures:
     steps:
       - investigate: Look for the reason in the preceding `tlsuv` messages.
       - repair: Enroll again with a key that can sign, or let the client generate one.
+      - confirm: Confirm that the enrollment writes an identity file.
 
   - id: sdk-code-invalid-config
     title: Identity file is invalid (ZITI_INVALID_CONFIG)
@@ -263,3 +280,7 @@ signatures:
       - case: there is no usable copy
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client

@@ -106,7 +106,7 @@ signatures:
         warning: stopping another VPN client drops its connections, possibly including your session to this host.
         for: unknown-system-error
         risky: true
-      - check: Test the controller's API.
+      - check: Test the controller's API, at the `ztAPI` address in the identity file.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
@@ -175,7 +175,7 @@ signatures:
         check: run `curl -k https://<host>:<port>/edge/client/v1/version`.
       - cause: The controllers are down or have moved to a new address.
     steps:
-      - check: Check that a controller is reachable.
+      - check: Check that a controller is reachable, at the `ztAPI` address in the identity file.
         command: '@curl -k https://{.host}:{.port}/edge/client/v1/version'
         expect: the controller's version, as JSON.
         run-on: the client
@@ -219,6 +219,10 @@ signatures:
         run-on: the client (Linux package)
         warning: restarting drops the connections of every identity on this tunneler.
         for: any
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: the client
     samples:
       match: ['(77)[        0.120]   ERROR ziti-sdk:ziti.c:640 ztx_init_controller() ztx[1] no valid controllers found']
 
@@ -240,7 +244,10 @@ signatures:
       - 'TLS handshake error %s' # tlsuv/src/tls_link.c, until 0.9
     capture: [host]
     retried: {limit: 5m}
-    meaning: The client could not establish a TLS connection.
+    meaning: >-
+      The client reached the server's port, but could not establish TLS, so it cannot use that controller or router.
+    resolved-meaning: >-
+      The client reached the server's port, but could not establish TLS, so it could not use that controller or router.
     causes:
       - cause: If all clients fail, the server's certificate has expired or was issued by an untrusted CA.
         check: run `openssl s_client -connect <host>:<port> -showcerts`.
@@ -371,7 +378,7 @@ signatures:
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
         for: enrollment-expired
         risky: true
-      - repair: Issue a new enrollment token, valid for 30 minutes.
+      - repair: Issue a new enrollment token, and enroll with it within 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         for: enrollment-expired
       - investigate: Find out which controllers are disconnected.

@@ -16,6 +16,7 @@ signatures:
     harmless-note: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
     retried: {success: [client-reached-router]}
     meaning: An intercepted connection could not reach its service.
+    resolved-meaning: Intercepted connections could not reach their service.
     causes:
       - cause: The router or hosting application rejected the dial; see the preceding `failed to connect, reason=`.
         if: {text: [connection is closed]}
@@ -48,16 +49,20 @@ signatures:
         command: "@log ziti-edge-tunnel | grep -B 3 'ziti dial failed'"
         run-on: the client (Linux package)
         for: [not identity-off, error-unknown]
-      - repair: Enable the identity in the desktop client, or with `ziti-edge-tunnel on_off_identity -i <file> -o t`.
+      - repair: Enable the identity in the desktop client or with the CLI.
+        command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
+        run-on: the client
         for: identity-off
-      - repair: If the identity should have access, add it to a Dial policy for the service.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - repair: If the identity should have access, create a Dial policy for the service.
+        command: |-
+          ziti edge create service-policy {.policy|a name for the new policy} Dial \
+            --identity-roles @{.identity} --service-roles @{.service}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: service-not-available
         risky: true
       - repair: >-
-          Start an edge router that the identity and the service are both allowed to use. If there is none, review their
-          edge router policies.
+          Start an edge router that the identity and the service are both allowed to use. To find a missing router
+          policy, run `ziti edge policy-advisor identities <identity> <service> -q | zlog`.
         for: ziti-edge-router
       - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
         for: failed-posture-check
@@ -79,11 +84,11 @@ signatures:
         headline: C SDK application's dial was rejected or interrupted
         if: {text: [connection is closed]}
     steps:
-      - investigate: Troubleshoot the error in the preceding lines of the application's log, which name the service.
+      - investigate: Find the service and the reason in the preceding `failed to connect` line of the application's log.
         run-on: the client
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
+        expect: 'OKAY and `Dial: Y`. For an ERROR row, add `| zlog` to get the repair.'
         for: no-service-policy or no-router-policy or router-offline
     samples:
       match:
@@ -134,7 +139,7 @@ signatures:
         repair: Create a Bind policy.
         command: |-
           ziti edge create service-policy {.policy} Bind \
-            --identity-roles '@{.host}' --service-roles '@{service}'
+            --identity-roles '@{.hosting-identity|the name of the hosting identity}' --service-roles '@{service}'
         warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
         for: no-service-policy
         risky: true
@@ -204,6 +209,7 @@ signatures:
     harmless-note: One occurrence is expected just after a hosting application disconnects.
     retried: {subject: [service]}
     meaning: The controller found a terminator and a path, but every attempt to create the circuit failed.
+    resolved-meaning: The controller found a terminator and a path, but every attempt to create the circuit failed.
     causes:
       - cause: The hosting tunneler could not reach the backend server, or its host config does not allow the address.
         if: {text: [rejected by application]}
@@ -219,7 +225,8 @@ signatures:
     steps:
       - investigate: Find the failed connection in the hosting tunneler's log.
         command: '@log ziti-edge-tunnel | @search hosted_service'
-        run-on: the hosting tunneler's host (ziti-edge-tunnel)
+        expect: a `failed` line with the backend server's address and the error.
+        run-on: the hosting tunneler's host
         for: not connection-refused or timeout-creating-routes
       - repair: >-
           Check the load and the control channel of the routers on the path, and restart one that does not respond.
@@ -227,6 +234,7 @@ signatures:
         for: timeout-creating-routes
       - check: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
+        expect: the server's `address` and `port`, in the host.v1 or host.v2 config.
         for: not timeout-creating-routes
       - check: Test the backend server's address and port.
         command: '@test-port {.address} {.port}'
@@ -263,15 +271,27 @@ signatures:
     steps:
       - check: Check that the controller is running.
         command: '@status ziti-controller'
+        expect: that it is running, and has not just restarted.
         run-on: the controller's host
         for: stopped
       - check: Check that the router is online.
         command: ziti edge list edge-routers 'true limit none'
         expect: true in the ONLINE column.
         for: router-offline
-      - repair: >-
-          Start the controller, or restore the router's connection to it. Leave routers and clients running so that
-          existing connections survive.
+      - case: the controller is stopped
+        repair: Start it. Leave routers and clients running so that existing connections survive.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+        for: stopped
+      - case: the router is offline
+        check: Analyze its log to find out why it has no control channel.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: that router's host
+        for: router-offline
+      - case: otherwise
+        check: Analyze the controller's log to find out why it is slow.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
     see-also: >-
       The router logs `failed to dial fabric` or `no controller available, cannot create circuit` with the same
       `connId`. Because the router waits 30 seconds and the client only 10, the client usually logs `failed to
@@ -292,6 +312,8 @@ signatures:
     meaning: >-
       The edge router checks service policies and posture before it requests a circuit, so the dial never reached the
       hosting side.
+    resolved-meaning: >-
+      The edge router denied the dials by service policy or posture, so they never reached the hosting side.
     causes:
       - cause: The router knows of no Dial policy that gives this identity access to the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
@@ -304,14 +326,20 @@ signatures:
       - check: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
         expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
-        for: no-service-policy
+        for: [no-service-policy, not policies-failed]
       - repair: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not policies-failed
         risky: true
-      - repair: Review the posture checks and bring the device into compliance.
-        command: ziti edge list posture-checks 'true limit none'
+      - check: Find the posture checks that the service's policies require, and what each demands.
+        command: |-
+          ziti edge list service service-policies {.service}
+          ziti edge list posture-checks 'limit none'
+        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
+        for: policies-failed
+      - repair: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
+        run-on: the user's device
         for: policies-failed
     see-also: >-
       The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with
@@ -331,6 +359,7 @@ signatures:
     harmless-note: One occurrence is expected after a policy change.
     retried: {subject: [service]}
     meaning: The client's session for the service, or its request for a new one, was rejected.
+    resolved-meaning: The client's session for the service, or its request for a new one, was rejected.
     causes:
       - cause: The identity's policies or posture changed.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
@@ -338,7 +367,7 @@ signatures:
     steps:
       - check: Retry the connection. If it fails again, check the identity's access.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        expect: 'OKAY and `Dial: Y`. Otherwise, restore the policy that it reports as missing.'
+        expect: 'OKAY and `Dial: Y`. For an ERROR row, add `| zlog` to get the repair, and skip the next step.'
         for: no-service-policy
       - case: the client is an SDK application rather than a tunneler
         repair: Restart it.
@@ -369,6 +398,7 @@ signatures:
       - {start: 1m}
     retried: {success: [client-reached-router]}
     meaning: The client was not connected to any edge router that is allowed to carry this service.
+    resolved-meaning: The client was not connected to any edge router that was allowed to carry this service.
     causes:
       - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
       - cause: Every router allowed for the identity and the service is offline.
@@ -448,6 +478,9 @@ signatures:
         for: [router-offline, stopped]
       - case: they have an online router in common
         repair: Make its advertised address reachable from the hosting application.
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {.service}
+        expect: at least one row.
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:connect.c:345 connect_timeout() conn[0.1/Binding] bind timeout: no suitable edge router'
@@ -478,11 +511,17 @@ signatures:
     steps:
       - investigate: Check whether the hosting tunneler received the dial at that time.
         command: "@log ziti-edge-tunnel | @search 'incoming connection'"
-        run-on: the hosting tunneler's host (ziti-edge-tunnel)
-      - check: If the dial never arrived there, check the controller.
-        command: '@status ziti-controller'
+        expect: a line for each dial that arrived, with the backend server in `dst_addr`.
+        run-on: the hosting tunneler's host
+      - case: the dial arrived
+        check: Test the connection to that backend server.
+        command: '@test-port {.server-host|the host in dst_addr} {.server-port|its port}'
+        expect: an immediate connection. Otherwise, the server is down or overloaded, or a firewall drops the packets.
+        run-on: the hosting tunneler's host
+      - case: otherwise
+        check: Analyze the controller's log for slow circuits or a disconnected router.
+        command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
-      - investigate: If the dial arrived, find out why the backend server was slow to accept connections.
     see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
       `conn[Z.N/…]`. ziti-edge-tunnel 1.18 ignores the intercept config's `dialOptions.connectTimeoutSeconds`.
@@ -499,6 +538,7 @@ signatures:
     harmless-note: This is expected during startup, after sleep or while re-authenticating.
     retried: {success: [client-reached-controller]}
     meaning: The identity had no API session when it dialed the service.
+    resolved-meaning: The identity had no API session when it dialed the service.
     causes:
       - cause: The API session expired, or the controller is unreachable.
       - cause: The identity is waiting for an MFA code or a browser login.
@@ -508,7 +548,10 @@ signatures:
         command: '@tunneler tunnel_status'
         expect: '`MfaNeeded` or `NeedsExtAuth` set to true. If so, complete that login.'
         run-on: the client (with sudo on Linux)
-      - investigate: If no login was pending, read the preceding log lines to find out why authentication failed.
+      - investigate: >-
+          If no login was pending, analyze the tunneler's full log, whose earlier lines say why authentication failed.
+        command: '@log-recent ziti-edge-tunnel 1h | zlog'
+        run-on: the client
     see-also: '`ziti dial failed: invalid state` follows.'
 
   - id: client-dial-not-permitted
@@ -522,6 +565,7 @@ signatures:
       - {text: 'service[%s] is not available for ztx[%s]', values: [service, identity]} # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, identity]
     meaning: The identity has only Bind permission for the service, or cannot see it at all.
+    resolved-meaning: The identity had only Bind permission for the service, or could not see it at all.
     causes:
       - cause: No Dial policy links the identity to the service.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
@@ -594,7 +638,7 @@ signatures:
         for: controller-unavailable
       - check: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
+        expect: 'OKAY and `Dial: Y`. For an ERROR row, add `| zlog` to get the repair.'
         for: [not no-edge-routers, no-service-policy or no-router-policy or router-offline]
       - check: Find out whether it is the identity or the service that has no router.
         command: ziti edge policy-advisor identities {.identity} {service} -q

@@ -103,15 +103,25 @@ signatures:
       - 'openssl read: %s' # tlsuv/src/openssl/engine.c
     harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, once: true}
-    meaning: A connection to a controller or edge router closed.
+    meaning: >-
+      An established connection to a controller or edge router closed, which interrupted the requests that were using
+      it.
+    resolved-meaning: >-
+      An established connection to a controller or edge router closed, which interrupted the requests that were using
+      it.
     steps:
       - repair: Wait a minute for the client to reconnect.
         for: just-began
       - investigate: >-
-          If the error recurs, check whether the controller or router restarted, or a proxy closes its connections.
+          Find the controller or router in the lines that follow the error, and look for a restart in its log. If there
+          is none, look for a timeout on a proxy or firewall on the path.
+      - confirm: >-
+          Confirm that the client stays connected, with no new error, for longer than the usual time between the
+          failures.
 
   - id: client-edge-router-lost
     title: Client disconnected from an edge router
+    resolved-headline: '{subject|The client} lost its connection to {peers} for {duration}'
     category: clients
     severity: warning
     symptom: true
@@ -161,6 +171,9 @@ signatures:
         repair: Raise the connection timeout of the load balancer or firewall in front of the router.
       - case: otherwise
         check: 'Check the client''s own network path: its Wi-Fi, VPN or uplink.'
+      - confirm: >-
+          Confirm that the client stays connected, with no new error, for longer than the usual time between the
+          failures.
 
   - id: client-edge-router-hung-up
     title: Edge router connection closed before the hello response
@@ -176,6 +189,8 @@ signatures:
     harmless-note: This is expected after sleep, a network change or a router restart.
     retried: {limit: 10m, once: true, success: [client-edge-router-given-up]}
     meaning: The client reached the router, but the connection closed before the router accepted its API session.
+    resolved-meaning: >-
+      The client reached the router, but the connection closed before the router accepted its API session.
     causes:
       - cause: The router was restarting, or the client's network changed.
       - cause: The router rejected the API session.
@@ -186,8 +201,11 @@ signatures:
     steps:
       - repair: Wait a few seconds for `{quote:edge-connected}`, which confirms recovery.
         for: just-began
-      - investigate: If the error persists, read the router's log.
-        command: '@log-recent ziti-router 1h'
+      - investigate: Analyze the router's log.
+        command: '@log-recent ziti-router 1h | zlog'
+        expect: >-
+          a restart or a rejected API session, and its repair. If there is neither, look for a load balancer or firewall
+          that closes the connection.
         run-on: that router's host
 
   - id: client-edge-router-refuses
@@ -211,12 +229,12 @@ signatures:
       - cause: The API session has expired.
       - cause: The client's certificate has expired or does not match the API session.
     steps:
-      - check: Check that the router is online and whether other routers accept the client.
+      - check: Check that the router is online.
         command: ziti edge list edge-routers 'name="{router}"'
-        expect: ONLINE true.
-      - case: only this router rejects it
-        check: Look for control channel errors in the router's log.
-        command: '@log-recent ziti-router 1h'
+        expect: ONLINE true. An offline router does not learn of new API sessions.
+      - case: the router is offline, or is the only one that rejects the client
+        check: Analyze its log for a lost control channel or a wrong clock.
+        command: '@log-recent ziti-router 1h | zlog'
         run-on: that router's host
       - case: the router reports an expired or invalid client certificate
         recipe: recipe-enroll-identity
@@ -246,6 +264,7 @@ signatures:
     harmless-note: One occurrence is expected after sleep.
     retried: {limit: 10m, once: true, success: [client-edge-router-given-up]}
     meaning: A latency probe went unanswered, so the client closed the connection in order to reconnect.
+    resolved-meaning: A latency probe went unanswered, so the client closed the connection and reconnected.
     causes:
       - cause: A firewall or NAT device dropped the idle connection.
       - cause: The device slept or changed networks.
@@ -254,13 +273,16 @@ signatures:
       - repair: Wait for the client to reconnect.
         for: just-began
       - check: If the client lost several routers, check its own network path for packet loss.
-        command: ping -c 20 {.router-address|the address of an edge router}
-        expect: no lost packets, and steady round-trip times.
+        command: '@ping 20 {.router-address|the address of an edge router}'
+        expect: no lost packets, and steady round-trip times. Otherwise, repair or change its Wi-Fi, VPN or uplink.
         run-on: the client
       - prevent: If this recurs at regular intervals, raise the idle timeout on the firewall.
-      - investigate: If other clients are affected, read the router's log.
-        command: '@log-recent ziti-router 1h'
+      - investigate: If other clients are affected, analyze the router's log.
+        command: '@log-recent ziti-router 1h | zlog'
         run-on: that router's host
+      - confirm: >-
+          Confirm that the client stays connected, with no new error, for longer than the usual time between the
+          failures.
 
   - id: client-slow-uplink
     title: Client's writes to an edge router are delayed
@@ -273,13 +295,15 @@ signatures:
     capture: [channel]
     harmless-note: An isolated occurrence is expected during a large transfer.
     retried: {noise: 5}
-    meaning: Outgoing data was queued for more than a second.
+    meaning: Outgoing data was queued for more than a second, which slows every service connection through this router.
+    resolved-meaning: >-
+      Outgoing data was queued for more than a second, which slowed every service connection through this router.
     causes:
       - cause: The network path to the router is congested or losing packets.
       - cause: The client's host is overloaded.
     steps:
       - check: Measure latency and packet loss to the router.
-        command: ping -c 20 {.host}
+        command: '@ping 20 {.host}'
         expect: no lost packets, and steady round-trip times.
         run-on: the client
       - case: packets are lost or delayed
@@ -287,6 +311,7 @@ signatures:
       - case: otherwise
         repair: Find what keeps the CPU or the disk busy, and reduce that load.
         run-on: the client
+      - confirm: During the next large transfer, confirm that the client logs no more write delays.
 
   - id: client-waits-for-login-before-routers
     title: Client is delaying router connections until it authenticates

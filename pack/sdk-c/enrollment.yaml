@@ -44,11 +44,8 @@ signatures:
           about to use it.
         risky: true
       - case: the controller's certificate or address changed
-        repair: Issue a new token.
+        repair: Issue a new token, and use new.jwt in the next step.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        risky: true
-      - case: the controller's certificate or address changed
-        recipe: recipe-use-identity-token
         risky: true
       - case: otherwise
         repair: Upgrade the client. An HA cluster needs C SDK 1.3.5 or later.
@@ -133,6 +130,7 @@ signatures:
         for: missing-cert-claim
       - check: Look for an identity file from an earlier attempt that consumed the token, and use it.
         command: sudo ls -l /opt/openziti/etc/identities
+        expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
         for: invalid-enrollment-token
       - check: Check that the certificate's CA is registered and verified.
@@ -245,7 +243,7 @@ signatures:
       - cause: The controller issued a certificate, which the client could not load.
         if: {text: [failed to load enrolled certificate]}
     steps:
-      - repair: Fix the error in this message or the preceding lines, then retry.
+      - repair: Correct what the enrollment's first error reports, and retry with the same token.
       - repair: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
@@ -299,6 +297,7 @@ signatures:
     steps:
       - check: Check the names and enrollment settings of the signers.
         command: ziti edge list ext-jwt-signers -j
+        expect: a signer with `enrollToCertEnabled` or `enrollToTokenEnabled` set to true.
       - repair: >-
           Retry with a provider and mode that are enabled, or create an identity and enroll with its token instead.
     samples:

@@ -21,13 +21,14 @@ signatures:
       - cause: The browser login was never completed, or its token expired.
       - cause: The identity was added by controller URL, so it always requires a browser login.
     steps:
-      - repair: Log in through the browser; desktop clients have a button next to the identity.
-        run-on: the client
+      - recipe: recipe-log-in-externally
       - prevent: Log in as soon as the client asks. If it must run unattended, give it an identity with a certificate.
         for: resolved
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: client-external-token-expired
     title: Client's identity provider token has expired
+    resolved-headline: '{subject|The client} had an expired identity provider token for {duration}'
     category: clients
     severity: warning
     program: sdk-c
@@ -36,9 +37,10 @@ signatures:
       - 'external JWT[%s] is expired: skipped' # ziti-sdk-c/library/ziti.c
       - dropping expired token iss[%s] # ziti-sdk-c/library/oidc.c
     meaning: The client no longer sends this token. Requests fail if its auth policy requires the token.
+    resolved-meaning: The client stopped sending the token, so any request that required it failed.
     steps:
-      - repair: If the identity has lost its services, log in to the identity provider again.
-        run-on: the client
+      - recipe: recipe-log-in-externally
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
     samples:
       match:
         - '(7)[       12.000]    WARN ziti-sdk:ziti.c:417 ztx_set_fully_authenticated() ztx[0] external JWT[https://idp.example.com] is expired: skipped'
@@ -61,9 +63,15 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - repair: Turn the identity off and on, then log in again.
+        command: |-
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client
+        warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - check: If that fails, compare the provider name with the external JWT signers.
         command: ziti edge list ext-jwt-signers
+        expect: a signer with exactly the name that you selected. Otherwise, log in with one that is listed.
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: client-identity-not-saved
     title: Client cannot save its identity file
@@ -97,12 +105,16 @@ signatures:
           do not restart the tunneler until it logs `updated config file`; a renewed certificate exists only in
           memory.
         for: failed-parse
-      - check: Check the file's owner, permissions and free disk space.
+      - check: Check the file's owner, permissions and free disk space. Do not restart the client yet.
         command: ls -l {path|the identity file}; df -h {path|the identity file}
         expect: write access for the user that runs the process, and a file system below 100%.
         run-on: the client
       - repair: Make the file and its directory writable by the client, or free disk space.
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
+      - confirm: Before any restart, confirm that the identity file was saved.
+        command: ls -l {path|the identity file}
+        expect: a modification time after the last error.
+        run-on: the client
 
   - id: client-identity-updates-disabled
     title: ziti-prox-c will not update its identity file
@@ -117,6 +129,7 @@ signatures:
       - repair: Give the proxy the path of an identity file that its user can write.
       - repair: Restart the proxy.
         warning: restarting drops the proxy's connections.
+      - confirm: Confirm that the next startup no longer logs this warning.
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-prox-c:proxy.c:955 run_proxy() identity configuration is not writable, not subscribing to config events'
@@ -216,10 +229,17 @@ signatures:
       The upstream DNS socket could not be bound. Service names still resolve, but other queries sent to the tunneler
       fail.
     steps:
-      - repair: Fix the error at the end of the message, then restart the tunneler.
+      - recipe: inner-error
+      - repair: Restart the tunneler, which opens the socket again.
         command: '@restart ziti-edge-tunnel'
         run-on: the client
         warning: restarting drops all connections through the tunneler.
+      - confirm: >-
+          Confirm that a hostname outside OpenZiti resolves through the tunneler, whose nameserver is 100.64.0.2 by
+          default.
+        command: nslookup {.other-name|a hostname outside OpenZiti} {.nameserver|the nameserver of the tunneler}
+        expect: an address, rather than a timeout or REFUSED.
+        run-on: the client
 
   - id: posture-data-not-at-router
     title: Router has no posture data for the client
@@ -247,10 +267,11 @@ signatures:
         warning: restarting drops all connections through the tunneler.
       - repair: If the error persists, upgrade the client and then the router.
       - check: If you cannot upgrade yet, check whether your security policy allows access without this posture check.
-      - repair: If it does, temporarily remove the posture check from the service policy.
+      - repair: >-
+          If it does, remove the posture check from the service policy, and restore it once the client and router are
+          upgraded.
         warning: this admits devices that would fail the check.
         risky: true
-      - repair: Restore the posture check once the client and router are upgraded.
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]
 
   - id: posture-check-not-passed
@@ -276,12 +297,15 @@ signatures:
       - cause: The device's domain is not on the allowed list.
         if: {text: [the values were not equal]}
     steps:
-      - repair: Enter a new MFA code. If there is no prompt, turn the identity off and on.
+      - repair: >-
+          Enter a new MFA code in the desktop client or with the CLI. If there is no prompt, turn the identity off and
+          on.
+        command: '@tunneler submit_mfa -i {.file|the full path of the identity file} -c {.code|the current TOTP code}'
         run-on: the client
         for: mfa-never-been
       - check: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks 'true limit none'
-      - case: the device should be allowed
+      - case: the check is outdated, and should accept this device as it is
         repair: Add its reported value (`given`) to the posture check.
         warning: >-
           this admits every device that reports the same value. The CLI replaces the whole list, so repeat the
@@ -311,9 +335,14 @@ signatures:
       - cause: This client version cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
     steps:
       - repair: Turn the identity off and on, and enter a code when prompted.
+        command: |-
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o f &&
+          @tunneler on_off_identity -i {.file|the full path of the identity file} -o t
         run-on: the client
+        warning: this drops its connections, including SSH over it, and the user must repeat any MFA or browser login.
       - prevent: If the prompt keeps returning, upgrade the client.
         run-on: the client
+      - confirm: Confirm the fix by connecting from this device to a service that has a posture check.
 
   - id: client-address-malformed
     title: Client cannot parse a hostname or URL
@@ -385,6 +414,7 @@ signatures:
     steps:
       - repair: If the identity has no services, log in again and leave the browser tab open until it shows the result.
         run-on: the client
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 
   - id: client-application-socket-trouble
     title: C SDK application could not dial or bind a service
@@ -416,9 +446,11 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: no-service
-      - repair: If it does not but should, add the identity to a Dial policy for the service.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - repair: If it does not but should, create a Dial policy for the service.
+        command: |-
+          ziti edge create service-policy {.policy|a name for the new policy} Dial \
+            --identity-roles @{.identity} --service-roles @{.service}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: no-service
         risky: true
       - repair: Make the application load its identity before it connects, and keep that identity open and enabled.
@@ -486,6 +518,10 @@ signatures:
         if: {only-for: [linux]}
         for: not not-supported-on
         risky: true
+      - confirm: Confirm that the tunneler starts and stays up.
+        command: '@tunneler tunnel_status'
+        expect: its status, with a list of identities.
+        run-on: the client
 
   - id: client-layer-two-address-unknown
     title: Tunneler cannot read the MAC address of its layer 2 interface
@@ -500,7 +536,8 @@ signatures:
       - check: List the interfaces and their MAC addresses.
         command: ip -br link
         run-on: the client (Linux)
-      - repair: Set `--pcap-iface` to an Ethernet interface that has a MAC address.
+      - repair: Start the tunneler with `--pcap-iface` set to an Ethernet interface that has a MAC address.
+      - confirm: Confirm that the tunneler starts without this warning.
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-edge-tunnel:pcap.c:223 ziti_pcap_open() pcap: could not read hwaddr for ''any'' -- L2 may not work'

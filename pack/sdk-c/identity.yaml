@@ -56,7 +56,9 @@ signatures:
       - repair: Correct `id.ca` in the identity file.
         warning: back up the current file first; it may hold the only copy of the private key.
         for: ca-reference
-      - repair: Correct the path given to `--identity`, or enroll the identity to that path.
+      - repair: >-
+          Correct the path given to `--identity`. If the identity has not been enrolled yet, create the file with
+          `ziti-edge-tunnel enroll --jwt <token-file> --identity <path>`.
         for: [no-such-file, not was-removed]
       - repair: >-
           If you still need the identity, restore its file from a backup, or see `zlog rules show
@@ -65,12 +67,15 @@ signatures:
       - repair: Restart the tunneler so that it loads the file.
         warning: restarting drops the connections of every identity on this tunneler.
         for: no-such-file
-      - case: the identity file has a `.bak` copy or another backup
-        repair: Restore it, and restart the tunneler.
-        command: '@restart ziti-edge-tunnel'
+      - case: the identity file has a `.bak` copy
+        repair: Restore that copy, and restart the tunneler.
+        command: |-
+          sudo test -s {file|the full path of the identity file}.bak &&
+          sudo cp -p --backup=numbered {file|the full path of the identity file}.bak {file|the full path of the identity file} &&
+          @restart ziti-edge-tunnel
         run-on: the client
         warning: >-
-          back up the current file first; it may hold the only copy of the private key. Restarting drops all
+          keep the numbered backup that this leaves; it may hold the only copy of the private key. Restarting drops all
           connections.
         for: set-own-cert
       - case: otherwise
@@ -185,6 +190,10 @@ signatures:
       - case: the certificate has expired and authentication fails
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
+      - confirm: Confirm that the identity file has a new certificate.
+        command: sudo jq -r '.id.cert | ltrimstr("pem:")' {.file|the full path of the identity file} | openssl x509 -noout -enddate
+        expect: a date more than 30 days away.
+        run-on: the client
 
   - id: client-ca-bundle-not-updated
     title: Client could not update its CA bundle
@@ -202,10 +211,12 @@ signatures:
       The client keeps its current CA bundle and tries again when it next authenticates. Until then, it does not trust
       a newly added CA.
     steps:
-      - check: Check that the controller's address returns the bundle as base64 text, and not a proxy's error page.
+      - check: Request the CA bundle from the controller's address.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
+        expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the client
       - repair: If another server responds, route the address directly to the controller.
+      - confirm: Confirm that the client no longer logs this error when it next authenticates.
     samples:
       match: ['(77)[        1.250]   ERROR ziti-sdk:ziti.c:1792 ca_bundle_cb() ztx[1] failed to parse updated CA bundle']
 
@@ -314,6 +325,7 @@ signatures:
         command: '@tunneler on_off_identity -i {.file|the full path of the identity file} -o f && @tunneler on_off_identity -i {.file|the full path of the identity file} -o t'
         run-on: the client (with sudo on Linux)
         warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
     see-also: '`is not fully authenticated (auth_state[…]), delaying re-connect` follows for each router.'
 
   - id: tunneler-identity-cannot-be-renewed
@@ -343,6 +355,7 @@ signatures:
     steps:
       - check: Check who owns the identity directory and files.
         command: sudo ls -la /opt/openziti/etc/identities
+        expect: write access for the user `ziti`, to the directory and to each `.json` file.
         run-on: the client (Linux package)
         for: not container
       - repair: If the tunneler's user cannot write them, restore its ownership of the directory and files.
@@ -362,6 +375,7 @@ signatures:
         run-on: the container host
         for: container
         warning: replacing the container drops its connections.
+      - confirm: Confirm that the next startup no longer logs this warning.
     see-also: The problem is urgent once the tunneler logs `failed to update config file`.
 
   - id: client-signer-skipped

@@ -145,6 +145,7 @@ signatures:
     steps:
       - prevent: Upgrade the client.
         run-on: the client
+      - confirm: Confirm the fix by opening a new connection to one of the identity's services.
     samples:
       match:
         - '(77)[        1.250]    WARN ziti-sdk:posture.c:299 ziti_send_posture_data() ztx[0] unknown posture query type for id[3kQ9xTb2]'
@@ -197,6 +198,7 @@ signatures:
     meaning: >-
       A connection could not be opened or was interrupted. Without a controller, authentication and service updates are
       delayed.
+    resolved-meaning: Connections to a controller or edge router could not be opened or were interrupted.
     causes:
       - cause: The host has no network connection, or its DNS server is not responding.
         check: run `getent hosts <host>`.
@@ -294,7 +296,9 @@ signatures:
     steps:
       - repair: Start the edge router, or restore the hosting application's connection to it.
         for: router-lost
-      - confirm: Confirm that the service has a terminator again.
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {.service}
+        expect: at least one row.
         for: router-lost
       - investigate: Compare the error after `reason=` with the hosting application's log at the same time.
         run-on: the hosting tunneler's host
@@ -315,11 +319,17 @@ signatures:
       - 'pcap: OOM dropping frame of %s bytes on ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/pcap_common.c
       - 'tap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
     meaning: A memory allocation failed, so the client will drop packets or crash.
+    resolved-meaning: A memory allocation failed, so the client dropped packets or crashed.
     steps:
       - check: List the processes that use the most memory.
         command: ps aux --sort=-rss | head
         expect: the largest first, with its size in KiB under RSS.
         run-on: the client
+      - case: the client is the largest
+        repair: Restart it to release its memory.
+        warning: restarting drops all of its connections.
+      - case: otherwise
+        repair: Add memory to the host or container, or reduce what the largest process uses.
       - prevent: If the client's memory use grows steadily, upgrade it.
       - confirm: Confirm that the client logs no more allocation failures.
 

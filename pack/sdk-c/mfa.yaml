@@ -49,10 +49,14 @@ signatures:
         for: unauthorized
       - check: Check that the identity is connected to the controller.
         command: '@tunneler tunnel_status'
+        expect: '`Active` and `Loaded` true for the identity. Otherwise, its earlier errors say why it cannot connect.'
         run-on: the client (with sudo on Linux)
         for: not unauthorized
       - repair: Once it is connected, retry the MFA enrollment.
+        command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
+        run-on: the client
         for: not unauthorized
+      - confirm: Confirm that the MFA enrollment now shows a secret or a QR code for the authenticator app.
     see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed
@@ -75,7 +79,7 @@ signatures:
     meaning: >-
       The identity gets its services only after the user submits a code. A user who has not enrolled in MFA must do that
       first.
-    resolved-meaning: The identity had no services while it was waiting for a code.
+    resolved-meaning: The identity had no services until its authentication was completed.
     causes:
       - cause: The identity is enrolled in MFA, so every authentication requires a TOTP code.
         confirmed-by: [Mfa auth event]
@@ -109,7 +113,9 @@ signatures:
         run-on: the client (with sudo on Linux)
         for: not enroll-event or already-enrolled
       - case: the host runs unattended
-        repair: Assign an auth policy without MFA, and remove any MFA enrollment of the identity.
+        repair: >-
+          Assign an auth policy without MFA; `ziti edge list auth-policies` shows them. If the identity has enrolled in
+          MFA, also use `Reset MFA` in the console.
         command: ziti edge update identity {.identity|the identity name} -P {.policy}
         warning: anyone who copies the identity file can then authenticate without a code.
         for: [not enroll-event, any]
@@ -161,6 +167,7 @@ signatures:
     capture: [ctx, code]
     retried: {limit: 10m}
     meaning: A TOTP code could not be verified, so the authentication or MFA change that needed it failed.
+    resolved-meaning: A TOTP code could not be verified, so the authentication or MFA change that needed it failed.
     causes:
       - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.
       - cause: The identity's MFA enrollment was removed or reset on the controller.

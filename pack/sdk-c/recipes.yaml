@@ -34,3 +34,15 @@ recipes:
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
         if: {except-for: [tunneler]}
+
+  - id: recipe-log-in-externally
+    title: Log a tunneler in to an identity provider
+    purpose: repair
+    steps:
+      - do: Look up the identity's file and its provider.
+        command: '@tunneler tunnel_status'
+        expect: the file under `Identifier`, and the provider under `ExtAuthProviders`.
+        run-on: the client
+      - do: Log in from the desktop client, or open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
+        command: '@tunneler ext-jwt-login -i {file|that file} -p {signer|that provider}'
+        run-on: the client
