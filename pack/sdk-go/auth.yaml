@@ -49,7 +49,7 @@ signatures:
         run-on: the affected host
         for: [not invalid-auth, connect-fails]
       - check: Check the certificate's expiry date.
-        command: jq -r .id.cert {.file|the identity file} | sed 's/^pem://' | openssl x509 -noout -enddate
+        command: jq -r '.id.cert | ltrimstr("pem:")' {.file|the identity file} | openssl x509 -noout -enddate
         expect: a future date.
         run-on: the affected host
       - check: Check that the identity exists and is enabled.
@@ -59,7 +59,7 @@ signatures:
         repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll with `ziti edge enroll new.jwt`.
+        repair: Recreate it, enroll with `ziti edge enroll new.jwt`, and start the client with the resulting new.json.
         command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: only this identity fails and its certificate has expired or is no longer on record
@@ -73,8 +73,8 @@ signatures:
         warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
       - case: otherwise
-        check: Find the reason in the controller's log.
-        command: '@log-recent ziti-controller 10m'
+        check: Analyze the controller's log, which has the reason.
+        command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
     see-also: >-
       The controller logs the failure with the identity's name or certificate fingerprint. `ziti tunnel` names the
@@ -109,8 +109,9 @@ signatures:
         if: {text: [status 400]}
       - {id: no-server-error, if: {text: ['404', dial tcp, x509]}}
     steps:
-      - check: Request the OIDC discovery document, which should return 200.
+      - check: Request the OIDC discovery document.
         command: '@curl -ski https://{.controller|the controller hostname and port}/oidc/.well-known/openid-configuration | head -1'
+        expect: status 200 if the controller serves OIDC at this address.
         run-on: the affected host
       - case: it returns 404 only for this hostname or port
         repair: Point the client at the listener's `address`.
@@ -227,9 +228,10 @@ signatures:
       - 'could not refresh apiSession: %s' # sdk-golang/ziti/ziti.go
     capture: [error]
     meaning: >-
-      Unless it logs `session lost`, the client retries after a few seconds or minutes, which is expected while no
-      controller is reachable. With `error type *oidc.Error`, the session has ended and retries cannot succeed
-      (openziti/sdk-golang#777).
+      The client loses its services if its API session expires before a refresh succeeds. It retries unless it logs
+      `session lost`, but after an `*oidc.Error` no retry can succeed (openziti/sdk-golang#777).
+    resolved-meaning: >-
+      Requests to refresh the API session failed, so the client risked losing its services when the session expired.
     causes:
       - {id: session-lost, if: {text: [session lost]}}
       - {id: oidc-error, if: {text: [oidc.Error]}}
@@ -239,7 +241,12 @@ signatures:
         for: session-lost
       - repair: Restart the application so that it re-authenticates, and rebuild it with a newer Go SDK.
         for: oidc-error
-      - case: the retries persist and the controller does not respond
+      - check: Check that the controller is reachable.
+        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
+        run-on: the affected host
+        for: [not oidc-error or session-lost, connect-fails]
+      - case: the controller does not respond
         repair: Start the controller or restore the network path to it.
         for: not oidc-error or session-lost
       - case: the controller responds and the errors persist
@@ -264,6 +271,7 @@ signatures:
     meaning: >-
       The routers named in the line rejected the refreshed token or did not acknowledge it within 10 seconds. A router
       closes the client's connections when it rejects the token or the old one expires, and the client then reconnects.
+    resolved-meaning: An edge router rejected the refreshed token, or did not acknowledge it within 10 seconds.
     causes:
       - cause: The router is overloaded, or the connection to it is dead.
         check: look for `latency timeout` nearby.
@@ -300,6 +308,7 @@ signatures:
     meaning: >-
       The client's probe of a router got no response in time. If it logs `closing channel`, all connections through
       that router were dropped and must be redialed.
+    resolved-meaning: The client's probes of an edge router got no response in time.
     causes:
       - cause: A network change, NAT timeout or VPN interrupted the connection.
         check: other applications on this host also lost connections.
@@ -308,12 +317,22 @@ signatures:
       - cause: The router is hung or overloaded.
         check: its other clients log the same error.
     steps:
-      - check: If the probes of several routers failed together, check the client's own network connection.
-      - check: If only the probes of one router keep failing, check its load.
+      - check: Measure packet loss to the edge router.
+        command: '@ping 20 {.router-address|the address of an edge router}'
+        expect: no lost packets on a healthy path.
+        run-on: the affected host
+      - case: packets are lost, or several routers failed together
+        repair: 'Repair the client''s own network connection: its Wi-Fi, VPN or uplink.'
+      - case: the failures come at regular intervals
+        repair: Raise the idle timeout of the firewall or NAT device on the path.
+      - case: otherwise
+        check: Check the router's load.
         command: uptime
         expect: a load average below the number of CPU cores. A higher one means that the host is overloaded.
         run-on: the router's host
-      - check: Look for a firewall on the path that drops idle connections.
+      - confirm: >-
+          Confirm that the client stays connected, with no new error, for longer than the usual time between the
+          failures.
 
   - id: go-login-over
     title: Client's API session is no longer valid
@@ -326,6 +345,7 @@ signatures:
     harmless-note: One occurrence is expected during re-authentication.
     retried: {}
     meaning: The controller returned UNAUTHORIZED, which makes the client re-authenticate automatically.
+    resolved-meaning: The controller returned UNAUTHORIZED, so the client had to re-authenticate.
     causes:
       - cause: The API session expired while the device was asleep or offline.
         check: the log's timestamps show a gap.
@@ -351,6 +371,8 @@ signatures:
     harmless-note: One occurrence is harmless if no failed dial follows.
     retried: {}
     meaning: The request for a service session failed. The dial or bind fails unless a retry succeeds.
+    resolved-meaning: >-
+      Requests for a service session failed, which delayed or prevented the dials and binds that needed one.
     causes:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
@@ -371,10 +393,19 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy or no-router-policy or router-offline
-      - repair: >-
-          If the advisor shows no Dial or Bind permission and the identity should have it, add the missing policy.
-          Otherwise, give the identity and the service a router in common, or satisfy the posture check.
+      - case: the identity should have access but has none
+        repair: Create a policy. For a host, use `Bind` instead of `Dial`.
+        command: |-
+          ziti edge create service-policy {.policy|a name for the new policy} Dial \
+            --identity-roles @{.identity} --service-roles @{.service}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
+      - case: the advisor reports an error about routers
+        check: Add `| zlog` to that command to get the repair.
+      - case: otherwise
+        check: Analyze the controller's log for the reason, such as a failed posture check.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
 
   - id: no-edge-router-for-identity
     title: No edge router is assigned to the identity and service
@@ -402,7 +433,9 @@ signatures:
     steps:
       - check: Find out whether the identity or the service is missing a router.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: 'a router count after each name, and `Common Routers: (online/total)`. A 0 shows what is missing.'
+        expect: >-
+          the number of routers after the identity's name and after the service's. A 0 shows which one has none, and
+          `Common Routers: (0/0)` that they share none.
         for: no-router-policy or router-offline
       - case: the identity has no routers
         repair: >-
@@ -439,12 +472,16 @@ signatures:
     texts:
       - Posture response data is missing or wrong # controller/apierror/messages.go
     meaning: The service policy has a posture check that the device has not answered or does not pass.
+    resolved-meaning: The service policy has a posture check that the device had not answered or did not pass.
     causes:
       - cause: The device does not meet a requirement, such as a running process or a minimum OS version.
         check: run `ziti edge list posture-checks`.
       - cause: The application does not support posture responses.
     steps:
-      - check: List the posture checks that the service's policies require.
-        command: ziti edge list posture-checks 'true limit none'; ziti edge list service-policies 'true limit none'
-      - repair: Meet the requirement on the device, for example by starting the process or entering an MFA code.
+      - check: Find the posture checks that the service's policies require, and what each demands.
+        command: |-
+          ziti edge list service service-policies {.service}
+          ziti edge list posture-checks 'limit none'
+        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
+      - repair: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
         run-on: the user's device

@@ -47,9 +47,12 @@ signatures:
         for: error-dialing
       - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{.service,service-name}"'
-        expect: a row for it if it exists.
-      - check: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
+        expect: one row. Otherwise, correct the name that the application uses, or create the service.
+      - check: Check the identity's access to it.
         command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
+        expect: >-
+          `Dial: Y` for a client or `Bind: Y` for a host. If so, the client's list is stale; wait five minutes or
+          restart it.
       - repair: >-
           If the identity should have access but does not, create a policy, using `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service,service-name}
@@ -106,6 +109,8 @@ signatures:
     meaning: >-
       The client reached the edge router, which checks the session, the policies and the posture for each request, and
       denied this one.
+    resolved-meaning: >-
+      The client reached the edge router, which denied the request because of its session, a policy or posture.
     causes:
       - id: access-denied
         cause: The identity failed its access check for the service, as when no service policy grants access.
@@ -130,9 +135,11 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service,service-name} -q
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: [access-denied, no-service-policy]
-      - repair: If it should have access, add it to a Dial or Bind policy for the service.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - repair: If it should have access, create a policy. For a host, use `Bind` instead of `Dial`.
+        command: |-
+          ziti edge create service-policy {.policy|a name for the new policy} Dial \
+            --identity-roles @{.identity} --service-roles @{.service,service-name}
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: access-denied
         risky: true
       - check: Look up the failed posture check by the ID in the message.
@@ -164,6 +171,9 @@ signatures:
     meaning: >-
       A dial needs a connection to an edge router that both the identity and the service may use. The client had none,
       so the request never reached the service.
+    resolved-meaning: >-
+      The client had no connection to an edge router that both the identity and the service may use, so its dials never
+      reached the service.
     causes:
       - cause: The identity and the service have no online edge router in common.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
@@ -240,10 +250,11 @@ signatures:
         headline: Go SDK client does not support an edge router's WebSocket listener
       - cause: The listener's `advertise` value is not a valid HOST:PORT.
     steps:
-      - check: Check that `supportedProtocols` has a valid `tls` URL for the router.
+      - check: Look up the addresses that the router advertises.
         command: ziti edge list edge-routers 'limit none' -j
+        expect: a `tls` URL under `supportedProtocols`. If there is one, the client uses it and needs no repair.
         for: websocket
-      - repair: If it does not, add or correct a `tls` edge listener and restart the router.
+      - repair: If there is none, add or correct a `tls` edge listener under `listeners`, and restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: >-
@@ -288,8 +299,13 @@ signatures:
         warning: >-
           the router will not start unless its certificate includes the advertised name. Add a new name to
           `edge.csr.sans` and re-enroll first. Restarting drops all connections through this router.
-      - case: it is unreachable
-        repair: Start the router, open the port in the firewall and publish it from the router's container, if any.
+      - case: the router is stopped
+        repair: Start the router.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: [connect-fails, stopped, not loopback]
+      - case: it is running but unreachable
+        repair: Open the port in the firewall, and publish it from the router's container, if any.
         run-on: the router's host
         for: [connect-fails, not loopback]
         risky: true
@@ -332,8 +348,12 @@ signatures:
         expect: no address. If you get one, DNS has recovered, so retry what failed.
         run-on: the hosting tunneler's host
       - case: the name is misspelled or outdated
-        repair: Correct it in the service's host.v1 config, which this command shows.
-        command: ziti edge list service configs {service} -j
+        repair: Export the service's host.v1 config, which `ziti edge list service configs` names.
+        command: ziti edge show config {.config|the config name} > config.json
+      - case: the name is misspelled or outdated
+        repair: Correct `address` in config.json, and apply the file.
+        command: ziti edge update config {.config|the config name} -f config.json
+        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
       - case: the name is correct
         repair: >-
           Give the hosting side a DNS server that knows it, or use an IP address in host.v1. A name that is internal to

@@ -22,6 +22,7 @@ signatures:
     meaning: >-
       The SDK stopped binding the service. An application does not rebind automatically; `ziti tunnel` rebinds when
       the service returns to its list.
+    resolved-meaning: The SDK stopped binding the service, so clients could not reach it through this application.
     causes:
       - cause: Bind permission was revoked, or the service was deleted.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
@@ -38,8 +39,9 @@ signatures:
     steps:
       - check: Find the reason in the preceding `router reported hosting error` line.
         for: router-error
-      - check: 'Check that the identity still has `Bind: Y`.'
+      - check: Check the identity's access to the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
+        expect: '`Bind: Y`. `Bind: N` means that its permission was removed.'
         for: no-service-policy
       - repair: If Bind permission was removed by mistake, restore it.
         command: |-
@@ -71,11 +73,14 @@ signatures:
     meaning: >-
       The router rejected the bind because the service session no longer existed. zrok logs a burst of these when it
       stops a share, which is harmless.
+    resolved-meaning: The router rejected the bind because the service session no longer existed.
     causes:
       - cause: The service was deleted.
       - cause: The identity lost Bind access to the service, or its API session ended.
     steps:
-      - check: If the service should still be available, check that it exists and has a terminator.
+      - check: >-
+          If you stopped the share or deleted the service, ignore the error. Otherwise, check that the service has a
+          terminator.
         command: ziti edge list service terminators {.service}
         expect: at least one row. Without one, nothing hosts the service.
       - repair: If it has none, restart the hosting application.
@@ -119,12 +124,12 @@ signatures:
       - cause: Bind permission was revoked, in which case a lost-access message follows.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
     steps:
-      - check: Wait a minute, then check that the service has a terminator.
+      - check: Check whether the service has a terminator.
         command: ziti edge list service terminators {.service}
-        expect: at least one row. Without one, nothing hosts the service.
-      - check: If it has none, check the identity's Bind permission and routers, and restore what is missing.
+        expect: at least one row if a retry has succeeded. Without one, nothing hosts the service.
+      - check: If it has none, check the identity's Bind permission and routers.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: 'OKAY and `Bind: Y`. An ERROR row says what is missing.'
+        expect: 'OKAY and `Bind: Y`. For an ERROR row, add `| zlog` to get the repair.'
         for: no-service-policy or no-router-policy or router-offline
     see-also: The router logs the same `connId`.
 
@@ -157,9 +162,9 @@ signatures:
         repair: Restart the application so that it binds the new ID.
         warning: restarting drops the application's connections.
       - case: otherwise
-        check: 'Check that the identity has `Bind: Y`.'
+        check: Check the identity's access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: '`Bind: Y`. Otherwise, restore its Bind policy.'
+        expect: '`Bind: Y`. For an ERROR row, add `| zlog` to get the repair.'
     samples:
       match:
         - '{"error":"NOT_FOUND: service with id s1 not found","level":"error","msg":"failed to create bind session for service 0xc000123456","time":"2026-04-02T08:00:00.000Z"}'
@@ -189,6 +194,9 @@ signatures:
       - repair: Restart the application once the controller responds.
         run-on: the affected host
       - repair: If the panic recurs, bind without a terminator identity or use an enrolled identity file.
+      - confirm: Confirm that the service has a terminator.
+        command: ziti edge list service terminators {.service}
+        expect: at least one row.
 
   - id: go-host-name-unsigned
     title: Application could not sign its terminator identity
@@ -273,7 +281,7 @@ signatures:
     steps:
       - check: Check whether the service still requires encryption.
         command: ziti edge list services 'name="{.service,serviceId}" or id="{.service,serviceId}"'
-        expect: true in the ENCRYPTION REQUIRED column if it does.
+        expect: true in the ENCRYPTION REQUIRED column. If it was turned off by mistake, turn it on again.
       - repair: If encryption was turned off on purpose, or no key could be generated, restart the application.
         warning: restarting drops the application's connections.
       - repair: If clients connect through a router's listener, have them use a tunneler or an SDK instead.

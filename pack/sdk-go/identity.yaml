@@ -27,7 +27,8 @@ signatures:
         for: enrollment-expired
         risky: true
       - repair: >-
-          If the token has expired or was used, issue a new one. Replace `ott` if its method was `ottca` or `updb`.
+          If the token has expired or was used, issue a new one, and enroll with new.jwt. Replace `ott` if its method
+          was `ottca` or `updb`.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
         for: enrollment-expired
       - repair: Fix the error in the message, and enroll again.
@@ -84,12 +85,14 @@ signatures:
     steps:
       - check: Check that the file exists and that the application's user can read it.
         command: ls -l {.path|the path in the message}
+        expect: a file of several kilobytes that this user can read.
         run-on: the application's host
         for: not could-not-parse
       - repair: Correct the path or the permissions, or enroll the identity to that path.
         for: not could-not-parse
       - repair: Back up the identity file, then correct the controller URL in `ztAPI` and `ztAPIs`.
         for: could-not-parse
+      - confirm: Start the application, and confirm that it loads the identity without this error.
 
   - id: go-login-failed
     title: Application could not establish an API session
@@ -108,11 +111,20 @@ signatures:
     capture: [error]
     retried: {once: true}
     meaning: The controller rejected the identity or was unreachable.
+    resolved-meaning: The controller rejected the identity or was unreachable.
     steps:
-      - investigate: If the message gives no reason, read the controller's log at that time.
-        command: '@log-recent ziti-controller 10m'
+      - check: Check that the controller is reachable.
+        command: '@curl -k https://{.controller|the controller hostname and port}/edge/client/v1/version'
+        expect: the controller's version, as JSON.
+        run-on: the affected host
+        for: connect-fails
+      - case: the controller does not respond
+        repair: Start it, or restore the network path to it.
+        for: connect-fails
+      - case: otherwise
+        check: Analyze the controller's log to find out why it rejects the identity.
+        command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
-      - repair: Restore the connection to the controller or the identity's credentials, as the error indicates.
 
   - id: go-no-credentials
     title: Go SDK client has no credentials to authenticate with
@@ -160,7 +172,9 @@ signatures:
       - case: a user runs the application
         repair: Authenticate again and enter a current code.
       - case: the application runs unattended
-        repair: Give it an identity whose auth policy does not require MFA.
+        repair: >-
+          Give it an identity of its own, with an auth policy that does not require MFA. This command lists the
+          policies.
         command: ziti edge list auth-policies
 
   - id: go-posture-sending-stopped
@@ -182,6 +196,7 @@ signatures:
         warning: restarting drops the application's connections.
         for: any
       - prevent: If the error recurs, report it with this message at https://github.com/openziti/sdk-golang/issues.
+      - confirm: Confirm the fix by connecting from this device to a service that has a posture check.
     see-also: Later dials fail with `posture check failed` or `access denied`.
 
   - id: go-posture-not-sent
@@ -214,6 +229,7 @@ signatures:
         for: totp-token
       - repair: If the errors persist, restore the client's connection to the controller or router in the message.
         for: not totp-token
+      - confirm: Confirm the fix by connecting from this device to a service that has a posture check.
 
   - id: go-posture-process-unreadable
     title: Process posture check cannot inspect the executable
@@ -257,6 +273,7 @@ signatures:
       - repair: Run the client where it can see the host's processes.
         run-on: the affected host
         for: total-processes-found
+      - confirm: Confirm the fix by connecting from this device to a service that has a posture check.
 
   - id: go-mfa-nobody-asked
     title: Application has no MFA handler, or its handler failed
@@ -325,11 +342,13 @@ signatures:
     steps:
       - check: Inspect the config named in the message.
         command: ziti edge list service configs {.service} -j
+        expect: its `name`, and under `data` a value of the wrong type, such as a port in quotes.
       - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
       - repair: Correct the file and apply it; clients pick up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Confirm that the client no longer logs this error after it next refreshes its services.
 
   - id: go-identity-file-unusable
     title: Go SDK client cannot load an identity file
@@ -419,11 +438,12 @@ signatures:
       - cause: The token's issuer is not a valid URL, because the controller's `edge.api.address` is invalid.
         if: {not-text: [certificates]}
     steps:
-      - check: Check that the controller's address returns the CA bundle as base64 text.
+      - check: Request the CA bundle from the controller's address.
         command: '@curl -k https://{.controller|the controller hostname and port}/.well-known/est/cacerts'
+        expect: a long base64 string. A web page or an error means that the request did not reach the controller.
         run-on: the affected host
         for: certificates
-      - repair: If it does not, start the controller or route that address directly to it.
+      - repair: If the request fails, start the controller or route that address directly to it.
         for: certificates
       - repair: Correct `edge.api.address` and the matching `web` address, restart the controller and issue a new token.
         warning: >-
