@@ -7,19 +7,27 @@ recipes:
     title: Inspect the certificate that a server presents
     purpose: check
     steps:
+      - do: Find the host and port of the router's link listener.
+        command: ziti fabric list routers 'limit none'
+        expect: its address under Listeners.
+        if: {unknown: port, text: [dialing link]}
+      - do: Find the host and port that the router advertises to clients.
+        command: ziti edge list edge-routers 'limit none' -j
+        expect: its address under `supportedProtocols`.
+        if: {unknown: port, text: [channel.c, connectEdgeRouter]}
       - do: Inspect the certificate of the control port.
         command: '@inspect-control-certificate {host|the hostname} {port|the port}'
-        expect: a valid certificate has a future notAfter date, the right issuer and the dialed name among its SANs.
+        expect: if it is valid, a future notAfter date, your CA as the issuer and the dialed name among its SANs.
         run-on: '{at|the affected host}'
         if: {text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl'], not-text: [dialing link]}
       - do: Inspect the certificate of the link port.
         command: '@inspect-link-certificate {host|the hostname} {port|the port}'
-        expect: a valid certificate has a future notAfter date, the right issuer and the dialed name among its SANs.
+        expect: if it is valid, a future notAfter date, your CA as the issuer and the dialed name among its SANs.
         run-on: '{at|the affected host}'
         if: {text: [dialing link]}
       - do: Inspect the certificate that the server presents.
         command: '@inspect-certificate {host|the hostname} {port|the port}'
-        expect: a valid certificate has a future notAfter date, the right issuer and the dialed name among its SANs.
+        expect: if it is valid, a future notAfter date, your CA as the issuer and the dialed name among its SANs.
         run-on: '{at|the affected host}'
         if: {not-text: [connecting ctrl, ctrlId, dialing peer, 'u{reconnecting}', 'ch{ctrl', dialing link]}
 
@@ -42,6 +50,7 @@ reasons:
       - Certificate verification failed, e.g. CRL, CA or signature check failed
       - The certificate chain was issued by an authority that is not trusted.
     meaning: The peer presented a certificate that did not chain to a CA that this node trusted.
+    resolved-meaning: The peer's certificate did not chain to a CA that this node trusted.
     see-also: >-
       `remote error: tls: unknown certificate authority` is the reverse case, where the peer distrusts this node. A
       bare `certificate verify failed` can also mean a date or hostname problem. If `openssl s_client` shows no
@@ -118,13 +127,13 @@ reasons:
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
         warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
-        if: {not-text: [dialing link, channel.c, edge router, jwks]}
+        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router, jwks]}
         for: [tls-fails, not clock-wrong]
       - case: it has expired, and you issued it for a controller
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [dialing link, channel.c, edge router, jwks]}
+        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router, jwks]}
         for: [tls-fails, not clock-wrong]
       - case: a router's certificate has expired
         repair: Re-enroll that router.
@@ -135,7 +144,7 @@ reasons:
         risky: true
       - case: another server's certificate has expired
         repair: Have its operator renew it.
-        if: {not-text: [dialing link, channel.c, edge router, ctrl, ctrlId, dialing peer, edge/client]}
+        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router, ctrl, ctrlId, dialing peer, edge/client]}
         for: [tls-fails, not clock-wrong]
       - case: its dates are valid
         repair: Check the clock, and correct it if it is ahead.
@@ -201,14 +210,14 @@ reasons:
       - case: a proxy or antivirus product issued it
         repair: Exempt the address from TLS inspection.
         for: tls-fails
-      - case: a controller's certificate has expired or is missing the name
+      - case: a controller's certificate has expired, is from another CA or is missing the name
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
-        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [dialing link, channel.c, edge router]}
+        warning: use the network's CA, and keep the SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
-      - case: a router's certificate has expired or is missing the name
-        repair: List the name in `edge.csr.sans`, and re-enroll the router.
+      - case: a router's certificate has expired, is from another CA or is missing the name
+        repair: Re-enroll the router. If the name is missing, first add it to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
@@ -282,14 +291,14 @@ reasons:
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
           the server's connections.
-        if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client], not-text: [dialing link, channel.c, edge router]}
+        if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client], not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
         risky: true
       - case: otherwise
         repair: Add the dialed name to the router's `edge.csr.sans`, and re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: keep its other SANs. The router is offline until the enrollment completes.
-        if: {text: [dialing link, channel.c, edge router]}
+        if: {text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
         risky: true
       - case: otherwise
@@ -299,7 +308,7 @@ reasons:
         warning: >-
           keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting drops
           the server's connections.
-        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, edge router]}
+        if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client, dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
         risky: true
 
@@ -546,6 +555,9 @@ reasons:
       - case: a load balancer or proxy terminates TLS
         repair: Switch it to TCP mode or TLS passthrough.
         warning: this change drops every connection through that device.
+      - case: the client has no certificate
+        repair: Give it the identity file that its enrollment created.
+        if: {except-for: [controller, router]}
       - case: it is a health check
         prevent: Point it at a dedicated health check port.
         if: {only-for: [controller, router]}

@@ -32,7 +32,7 @@ reasons:
     steps:
       - check: List the listening ports.
         command: '@show-ports'
-        expect: the dialed port, on an address that the dialing host can reach.
+        expect: the dialed port if the server is running. On 127.0.0.1, it accepts only local connections.
         run-on: "{.peer|the peer's host}"
         for: [connect-fails, not others-succeed]
       - case: the server is not running
@@ -79,6 +79,7 @@ reasons:
       - operation did not complete in time
       - 'http2: client connection lost'
     meaning: The peer did not respond in time.
+    resolved-meaning: The peer did not respond in time.
     see-also: >-
       On `dial`, the connection was never established; on `read` or `write`, an open connection stalled. `lookup NAME:
       i/o timeout` is a DNS timeout; see `dns-failing`. `context deadline exceeded` is the application's own timeout.
@@ -138,6 +139,7 @@ reasons:
     texts:
       - {text: timed out, generic: true}
     meaning: The operation did not finish in time.
+    resolved-meaning: The operation did not finish in time.
 
   - id: deadline-exceeded
     summary: context deadline exceeded
@@ -151,6 +153,7 @@ reasons:
       - 'net/http: timeout awaiting response headers'
       - 'http2: timeout awaiting response headers'
     meaning: The operation exceeded the application's own timeout.
+    resolved-meaning: The operation exceeded the application's own timeout.
     see-also: >-
       `awaiting headers` means that no HTTP response had started, or that the connection was still being established.
     causes:
@@ -172,7 +175,7 @@ reasons:
         command: |-
           uptime
           @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
-        expect: a load below the number of CPUs, and no errors.
+        expect: a load below the number of CPUs, and no errors. Otherwise, add CPUs or run zlog on that log.
         run-on: "{.peer|the peer's host}"
       - prevent: >-
           If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
@@ -185,6 +188,7 @@ reasons:
     texts:
       - 'net/http: TLS handshake timeout'
     meaning: The port accepted the connection, but the handshake did not complete in time.
+    resolved-meaning: The port accepted the connections, but the handshakes did not complete in time.
     causes:
       - cause: The server is overloaded, for example by many clients reconnecting at once.
         check: review its load at that time.
@@ -204,7 +208,7 @@ reasons:
         expect: replies to both.
         run-on: '{.at|the affected host}'
       - case: the load is high
-        repair: Wait for clients to finish reconnecting.
+        repair: Wait for clients to finish reconnecting, and add CPUs if the load stays high.
         warning: do not restart the server; that triggers another reconnect storm.
       - case: only the large packets are lost
         repair: Lower the interface's MTU.
@@ -252,7 +256,7 @@ reasons:
     steps:
       - investigate: Read the router's log.
         command: '@log-recent ziti-router 1h'
-        expect: recent lines about other clients. If there are some, look for packet loss on this client's path.
+        expect: no recent lines if it is hung. If it serves other clients, look for packet loss on this client's path.
         run-on: that router's host
       - repair: If the router is hung, restart it.
         command: '@restart ziti-router'
@@ -267,13 +271,16 @@ reasons:
       - channel disconnected [-103/software caused connection abort] # ziti-sdk-c/library/channel.c
       - '] -103(software caused connection abort)' # ziti-sdk-c/library/channel.c, after the name of the router
     meaning: An established connection ended without a TLS shutdown.
+    resolved-meaning: An established connection ended without a TLS shutdown.
     causes:
       - cause: The router exited or restarted, or a device on the path dropped the connection.
         check: read the router's log at that time.
     steps:
       - investigate: Check whether the router exited or restarted at that time.
         command: '@status ziti-router'
-        expect: running since before the error, in which case a device on the path dropped the connection.
+        expect: >-
+          running since before the error, in which case a device on the path dropped the connection. If it is stopped,
+          start it.
         run-on: "{.peer|the router's host}"
 
   - id: reset
@@ -286,6 +293,7 @@ reasons:
       - An existing connection was forcibly closed by the remote host.
       - The specified network name is no longer available.
     meaning: The peer or a device on the path sent a TCP reset.
+    resolved-meaning: The peer or a device on the path sent a TCP reset.
     causes:
       - cause: The peer process exited, crashed or restarted.
         check: read its log at that time.
@@ -340,6 +348,7 @@ reasons:
       - The pipe has been ended.
       - The pipe is being closed.
     meaning: The process wrote to a connection or pipe that the peer had already closed.
+    resolved-meaning: The process wrote to a connection or pipe that the peer had already closed.
     causes:
       - cause: The peer had just closed the connection.
         check: look for a preceding `EOF` or `reset` with the same address.
@@ -351,6 +360,9 @@ reasons:
     steps:
       - investigate: Read the peer's log to find out why it closed the connection.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        expect: >-
+          a shutdown, a crash or a rejection at that time. If there is none, a proxy or load balancer on the path closed
+          the connection.
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 
@@ -367,6 +379,7 @@ reasons:
       - 'http: server closed idle connection'
       - 'http2: server sent GOAWAY and closed the connection'
     meaning: The peer closed the connection.
+    resolved-meaning: The peer closed the connection.
     see-also: >-
       `unexpected EOF` means that it did so mid-message. After `json:`, `yaml:` or a path, EOF means an empty or
       truncated file; see `json-malformed`.
@@ -382,6 +395,9 @@ reasons:
     steps:
       - investigate: Read the peer's log, which is the only one that records the reason.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
+        expect: >-
+          a shutdown, a crash or a rejection at that time. If there is none, a proxy or load balancer on the path closed
+          the connection.
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 
@@ -516,7 +532,8 @@ reasons:
         command: |-
           @show-resolvers
           @resolve {.name}
-        expect: the DNS servers, and then an address. Without an address, the lookup still fails.
+        expect: >-
+          the DNS servers, and then an address if they work. For 127.0.0.53, `resolvectl status` names the real ones.
         run-on: '{.at|the affected host}'
         for: dns-fails
       - case: the host is offline
@@ -591,6 +608,7 @@ reasons:
       - address family not supported by protocol
       - An address incompatible with the requested protocol was used.
     meaning: The local routing table had no route to the target address.
+    resolved-meaning: The local routing table had no route to the target address.
     causes:
       - cause: The network is not up yet, or the cable, Wi-Fi or VPN is disconnected.
         check: run `ip route get <ip>`.
@@ -610,6 +628,9 @@ reasons:
       - case: the target is an IPv6 address and the host has only IPv4
         repair: Remove the name's AAAA record, or configure the IPv4 address.
         for: connect-fails
+      - case: otherwise
+        repair: Restore the uplink of the gateway that the route names.
+        for: connect-fails
       - confirm: Confirm that the port is reachable.
         command: '@test-port {.host} {.port}'
         expect: a successful connection.
@@ -623,6 +644,7 @@ reasons:
       - address already in use
       - Only one usage of each socket address (protocol/network address/port) is normally permitted.
     meaning: Another process, or another listener in this one, has already bound the port.
+    resolved-meaning: Another process, or another listener in this one, had already bound the port.
     causes:
       - cause: A second instance is running, often one started manually alongside the service.
         check: run `sudo ss -ltnp`, or `netstat -ano` on Windows.

@@ -29,7 +29,9 @@ reasons:
       - check: Check whether the user ID has an account on the host or in the container.
         command: getent passwd {.uid|the numeric user ID of the process}
         expect: one line. No output means that it does not exist.
-      - repair: Run the process as a user that exists there.
+      - repair: >-
+          Run the process as a user that exists there, or create an account with that ID (`useradd -u`). For a
+          container, add the account to its image.
 
   - id: config-key-missing
     summary: a required key is missing

@@ -165,6 +165,7 @@ reasons:
       - 'code[504]'
       - '504 Gateway Timeout'
     meaning: A proxy or load balancer returned an error because the server behind it did not respond.
+    resolved-meaning: A proxy or load balancer returned an error because the server behind it did not respond.
     causes:
       - cause: The server is down or restarting.
         check: run `systemctl status <unit>` on the server.
@@ -189,6 +190,7 @@ reasons:
     texts:
       - '503 Service Unavailable'
     meaning: The server or its load balancer is temporarily unable to handle requests.
+    resolved-meaning: The server or its load balancer was temporarily unable to handle requests.
     causes:
       - cause: The cluster has no leader and cannot accept writes.
         check: run `ziti agent cluster list` on a controller.
@@ -198,13 +200,18 @@ reasons:
       - cause: The load balancer has no healthy backend.
         check: review the load balancer's status page or log.
     steps:
-      - check: Check that the cluster has a leader and all controllers are connected.
+      - check: In a cluster, check that there is a leader.
         command: '@cluster list'
-        expect: one leader, and every member connected.
+        expect: one leader, and every member connected. Otherwise, start the missing controllers.
         run-on: a controller's host
         if: {only-for: [controller, router, cli]}
       - investigate: Check the controller's load and its log at that time.
-        command: 'uptime; @log-since ziti-controller "{.time}"'
+        command: |-
+          uptime
+          @log-since ziti-controller "{.time}"
+        expect: >-
+          a load above the number of CPUs, or errors to run zlog on. With neither, correct the load balancer's backend
+          address or health check.
         run-on: the controller's host
         if: {only-for: [controller, router, cli]}
       - repair: Retry in a minute. If the error persists, check the server's load and its log, or ask its operator to.
@@ -216,6 +223,7 @@ reasons:
     texts:
       - '429 Too Many Requests'
     meaning: The server, or a proxy in front of it, is limiting the rate of requests.
+    resolved-meaning: The server, or a proxy in front of it, was limiting the rate of requests.
     steps:
       - repair: Retry in a minute. If the error persists, send fewer requests, or check the server's load and its limits.
 
@@ -226,6 +234,7 @@ reasons:
       - token is expired
       - token has expired
     meaning: The JWT is past its expiry time according to the host that validates it.
+    resolved-meaning: The JWT was past its expiry time according to the host that validated it.
     causes:
       - cause: The device was asleep or offline when the token was due for refresh.
         check: the client recovers within a minute.
@@ -248,7 +257,8 @@ reasons:
         if: {only-for: [cli]}
         for: not enroll
       - case: the clocks agree and the client does not refresh its token within a minute
-        repair: Re-authenticate it.
+        repair: Restart the client, so that it re-authenticates.
+        warning: restarting drops its connections.
         for: not enroll
 
   - id: token-from-the-future
@@ -258,6 +268,7 @@ reasons:
       - token used before issued
       - token is not valid yet
     meaning: The token's start time is in the future according to the host that validates it.
+    resolved-meaning: The token's start time was in the future according to the host that validated it.
     causes:
       - cause: The validating host's clock is behind, or the issuer's is ahead.
         check: compare `timedatectl` on both.
@@ -294,9 +305,14 @@ reasons:
         if: {text: [invalid issuer, invalid audience]}
       - {id: token-unverifiable, if: {text: [token is unverifiable, token is malformed]}}
     steps:
-      - repair: Re-authenticate to get a token signed with the current key.
-      - repair: If every token from the identity provider fails, correct the external JWT signer's issuer or audience.
+      - repair: >-
+          Re-authenticate, by logging in again or turning the identity off and on, to get a token signed with the
+          current key.
+      - repair: >-
+          If every token from the identity provider fails, list the external JWT signers, and correct the issuer or
+          audience with `ziti edge update ext-jwt-signer`.
         command: ziti edge list ext-jwt-signers -j
+        expect: an `issuer` or `audience` that differs from the token's `iss` or `aud` claim.
         warning: if others authenticate through this signer, changing its issuer or audience locks them out.
         for: not token-unverifiable
 
@@ -419,6 +435,7 @@ reasons:
     steps:
       - check: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
         command: grep -nP '\t|\{\{|\$\{' {.file|the configuration file}
+        expect: any lines that have one. No output points to wrong indentation or a missing quote.
         run-on: '{.at|the affected host}'
       - repair: Fix the line, indenting with spaces only, and retry.
         run-on: '{.at|the affected host}'

@@ -10,6 +10,7 @@ reasons:
       - operation not permitted
       - Access is denied.
     meaning: The operating system denied the operation to the user that the process runs as.
+    resolved-meaning: The operating system denied the operation to the user that the process ran as.
     see-also: On Linux, this error on `connect` or a UDP `write` comes from a local firewall rule.
     causes:
       - cause: The process lacks permission for the file or a parent directory.
@@ -40,6 +41,9 @@ reasons:
       - check: Check the outbound firewall rules, and any SELinux, AppArmor or systemd restrictions on the process.
         run-on: '{.at|the affected host}'
         for: outbound
+      - repair: If one of them blocks this connection by mistake, exempt its destination and port.
+        for: outbound
+        risky: true
       - check: Check who has access to the path.
         command: sudo namei -l {.path}
         expect: the process's user can enter each directory and use the file. If so, suspect SELinux or AppArmor.
@@ -84,6 +88,7 @@ reasons:
       - The system cannot find the path specified.
       - file does not exist
     meaning: The path does not exist.
+    resolved-meaning: The path did not exist.
     see-also: With `dial unix PATH`, the missing file is a socket whose process is not running.
     causes:
       - cause: The path is relative, and the service runs in a different working directory.
@@ -243,7 +248,9 @@ reasons:
           df -h {.dir,.path}
           df -i {.dir,.path}
           sudo du -xhH --max-depth=2 {.dir|the directory} | sort -h | tail -15
-        expect: 100% of the space or the inodes in use. Otherwise, a disk quota is exhausted.
+        expect: >-
+          100% of the space or the inodes in use. Otherwise, a disk quota is exhausted. Without a path, `df -h` lists
+          every file system.
         run-on: '{.at|the affected host}'
       - case: logs or database snapshots fill the disk
         repair: Trim old logs and move old snapshots to another host.
@@ -276,6 +283,7 @@ reasons:
       - read-only file system
       - The media is write protected.
     meaning: The path is on a volume that cannot be written to.
+    resolved-meaning: The path was on a volume that could not be written to.
     causes:
       - cause: A container mount or systemd sandbox makes the path read-only.
         check: run `findmnt -O ro` and `systemctl show <unit> -p ProtectSystem -p ReadWritePaths`.
@@ -299,9 +307,15 @@ reasons:
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
         if: {only-for: [controller, router]}
+      - case: there are disk errors
+        repair: Copy the identity files elsewhere, and then repair or replace the disk.
+        if: {except-for: [controller, router]}
       - case: there are no disk errors
-        repair: Configure a writable path, mount this one read-write, or add it to the unit's `ReadWritePaths`.
+        repair: >-
+          Configure a writable path, mount this one read-write, or add it to the unit's `ReadWritePaths`. Then restart
+          the process.
         run-on: '{.at|the affected host}'
+        warning: restarting drops its connections.
 
   - id: disk-error
     summary: disk I/O error
@@ -384,6 +398,7 @@ reasons:
         warning: restarting drops all of its connections.
       - confirm: >-
           Confirm that the connections that failed now succeed. Then count the descriptors, now and in a few hours.
+          `pgrep -a ziti` shows the PID.
         command: sudo ls /proc/{.pid|the process ID}/fd | wc -l
         expect: a number that levels off. If it only grows, connections are leaking.
         run-on: '{.at|the affected host}'
@@ -423,6 +438,7 @@ reasons:
       - Not enough storage is available to process this command.
       - An operation on a socket could not be performed because the system lacked sufficient buffer space or because a queue was full.
     meaning: The system ran out of memory, network buffers or process slots.
+    resolved-meaning: The system ran out of memory, network buffers or process slots.
     causes:
       - cause: The host is low on memory, or the process has reached its memory limit.
         check: run `free -m` and `journalctl -k | grep -i oom`.
@@ -437,10 +453,16 @@ reasons:
         if: {text: [fork/exec … resource temporarily unavailable], only-for: [linux]}
     steps:
       - investigate: Check free memory, the largest processes and any OOM kills.
-        command: free -m; ps aux --sort=-rss | head; sudo journalctl -k | grep -i oom
+        command: |-
+          free -m
+          ps aux --sort=-rss | head
+          sudo journalctl -k | grep -i oom
+        expect: little available memory if the host is short of it. Otherwise, the process reached a limit of its own.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - prevent: Add memory, raise the memory limit, or stop unneeded processes.
+      - repair: >-
+          Add memory or stop unneeded processes. If the host has enough, raise the service's `MemoryMax` or `TasksMax`,
+          or the container's limit.
         warning: stopping a process disconnects its users. Do not stop a process just because it is large.
 
   - id: message-too-long

@@ -284,6 +284,7 @@ reasons:
     meaning: >-
       A channel operation did not complete in time. `reply` means that the peer did not respond; `wire` and `send
       queue` mean that this node could not send it.
+    resolved-meaning: A message could not be sent, or was not answered, in time.
     causes:
       - cause: The peer is overloaded.
         check: review its load and its log at that time.
@@ -296,11 +297,11 @@ reasons:
         command: |-
           uptime
           @log-since {.peer-unit|the systemd unit of the peer} "{.time}"
-        expect: a load below the number of CPUs, and no errors.
+        expect: a load below the number of CPUs, and no errors. Otherwise, add CPUs or run zlog on that log.
         run-on: "{.peer|the peer's host}"
       - check: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
-        expect: 0% packet loss.
+        expect: 0% packet loss. Otherwise, throttle whatever fills the uplink, or have the path repaired.
         run-on: '{.at|the affected host}'
       - prevent: Reduce the load on any saturated host or network.
         warning: do not restart the peer just for this; all of its clients would reconnect at once.
@@ -334,7 +335,7 @@ reasons:
         repair: Renew it.
         command: zlog rules show recipe-renew-certificates
         warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
-        if: {not-text: [dialing link, channel.c, edge router]}
+        if: {not-text: [dialing link, channel.c, connectEdgeRouter, edge router]}
         for: tls-fails
       - case: a controller's certificate is missing the name, or one that you issued has expired
         repair: Reissue it.
@@ -343,7 +344,7 @@ reasons:
         if: {text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
         for: tls-fails
       - case: a router's certificate has expired or is missing the name
-        repair: List the name in `edge.csr.sans`, and re-enroll the router.
+        repair: Re-enroll the router. If the name is missing, first add it to `edge.csr.sans`.
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         if: {not-text: [ctrl, ctrlId, controller, dialing peer, edge/client]}
@@ -368,6 +369,7 @@ reasons:
       - '[-4081/operation canceled]'
       - '[-89/operation canceled]'
     meaning: The C SDK canceled the connection attempt when its timeout expired.
+    resolved-meaning: The C SDK canceled the connection attempts when its timeout expired.
     causes:
       - cause: A firewall is dropping the packets, or the address is unreachable from the client.
         check: run `nc -vz <host> <port>`.
