@@ -52,6 +52,7 @@ signatures:
   - id: dial-router-not-allowed
     aliases: [edge-router-not-allowed]
     title: Policies do not allow this edge router for the service
+    resolved-headline: Policies did not allow an edge router for the service, and dials failed for {duration}
     category: circuits
     severity: error
     program: controller
@@ -69,6 +70,9 @@ signatures:
     meaning: >-
       The router must be in both a service edge router policy for the service and an edge router policy for the
       identity.
+    resolved-meaning: >-
+      The router was missing from the service's service edge router policies, or from the identity's edge router
+      policies.
     causes:
       - cause: No service edge router policy assigns this router to the service.
         check: run `ziti edge list service service-edge-router-policies SERVICE`.
@@ -89,16 +93,20 @@ signatures:
     steps:
       - check: Check which of the two lists is missing the router.
         command: |-
-          ziti edge list service edge-routers {.service} 'limit none';
+          ziti edge list service edge-routers {.service} 'limit none'
           ziti edge list identity edge-routers {.identity} 'limit none'
         expect: the router in both. Each list that lacks it needs a policy.
         for: [not tunnel-create, no-router-policy]
       - repair: If the service does not have the router, create a service edge router policy.
-        command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service,hosted-service} --edge-router-roles @{routerId,router-name}
+        command: |-
+          ziti edge create service-edge-router-policy {.policy|a name for the new policy} \
+            --service-roles @{.service,hosted-service} --edge-router-roles @{routerId,router-name|the name or ID of the router}
         risky: true
         for: [tunnel-create or any, not service-has-router]
       - repair: If the identity does not have the router, create an edge router policy.
-        command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId,router-name}
+        command: |-
+          ziti edge create edge-router-policy {.policy|a name for the new policy} \
+            --identity-roles @{.identity} --edge-router-roles @{routerId,router-name|the name or ID of the router}
         for: not tunnel-create or identity-has-router
         risky: true
       - investigate: Find out who changed an edge router policy, a service edge router policy or a role attribute.
@@ -139,23 +147,28 @@ signatures:
         command: ziti edge list service terminators {.service}
         expect: '`edge`, `tunnel` or `edge_transport`. `transport` cannot encrypt.'
         for: terminator-did-not
-      - repair: >-
-          Restart the end that sent no key: the client for `initiator`, or the host for `terminator` unless its
-          binding is `transport`.
+      - repair: Restart the client, so that it learns that the service requires encryption.
+        run-on: the client's host
         warning: restarting drops its open connections.
-        for: any
-      - repair: >-
-          If the binding is `transport`, create a terminator that supports encryption at the same address. Add any
-          `--instance-id`, `--cost` and `--precedence` of the old one.
+        for: not terminator-did-not
+      - case: the binding is `transport`
+        repair: >-
+          Create a terminator that supports encryption at the same address. Add any `--instance-id`, `--cost` and
+          `--precedence` of the old one.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
         for: terminator-did-not
-      - repair: If you created a new terminator, delete the old one, leaving encryption enabled.
+      - case: the binding is `transport`
+        repair: Delete the old one, leaving encryption enabled.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
         warning: >-
           confirm that the ID belongs to the `transport` terminator. A deleted terminator is not recreated
           automatically.
         for: terminator-did-not
         risky: true
+      - case: otherwise
+        repair: Restart the hosting tunneler or application, so that it binds the service with a key.
+        warning: restarting drops its open connections.
+        for: terminator-did-not
     see-also: >-
       The client receives the same error. When the terminator is at fault, the controller creates the circuit and then
       removes it.
@@ -194,6 +207,11 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
+        for: any
+      - confirm: After five minutes, confirm that the router is running and is no longer rejected.
+        command: '@log-recent ziti-router 5m'
+        expect: no exit and no `tunneling not enabled` since the repair.
+        run-on: the router's host
         for: any
     see-also: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
 
@@ -237,6 +255,10 @@ signatures:
         command: '@start ziti-router'
         run-on: the router's host
         for: timeout
+      - confirm: After a few minutes, confirm that the router has stayed up.
+        command: '@status ziti-router'
+        expect: running, with no restart since the repair.
+        run-on: the router's host
 
   - id: router-tunneler-switched-off
     title: Router's tunneler identity was deleted or disabled
@@ -267,7 +289,7 @@ signatures:
         risky: true
         for: deleted
       - repair: >-
-          If the identity was disabled by mistake, enable it with the management API's
+          If the identity was disabled by mistake, enable it in the console, or with the management API's
           `identities/{routerid|ID}/enable` endpoint.
         risky: true
         for: not deleted
@@ -275,6 +297,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through the router.
+      - confirm: Confirm the fix by connecting to a service that this router intercepts or hosts.
     see-also: >-
       The router logs `identity updated` with the same ID on recovery. While the identity is deleted, the controller
       rejects the tunneler's requests with `tunneling not enabled`.
@@ -347,5 +370,8 @@ signatures:
     steps:
       - check: Check whether the controller is stopping or has just restored a snapshot.
         command: '@status ziti-controller'
+        expect: stopped, or restarted since the errors. Otherwise, its database or disk is failing.
         run-on: the controller's host
-      - repair: Retry from the client once the controller is running.
+      - repair: If the controller is stopped, start it.
+        command: '@start ziti-controller'
+        run-on: the controller's host

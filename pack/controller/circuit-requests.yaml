@@ -22,6 +22,8 @@ signatures:
       - {after: [dial-router-disconnected], within: 2m} # the hosting application moves to another router
     retried: {subject: [serviceId], success: [terminator-created]}
     meaning: No router, tunneler or application had a terminator for the service when it was dialed.
+    resolved-meaning: >-
+      No router, tunneler or application was hosting the service, so the controller could not create circuits.
     causes:
       - cause: The hosting tunneler or application is stopped or not connected to an edge router.
         check: run `ziti edge list service terminators` for the service.
@@ -60,7 +62,9 @@ signatures:
       - case: otherwise
         check: Check the service's configs.
         command: ziti edge list service configs {.service,serviceId|the service}
-        expect: a `host.v1` or `host.v2` config, which tunnelers require. If it has one, run zlog on the host's log.
+        expect: >-
+          a `host.v1` or `host.v2` config, which tunnelers require. To add one, see `zlog rules show
+          recipe-add-host-config`. If it has one, run zlog on the host's log.
         for: no-host-config
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list service terminators {serviceId|the service name or ID}
@@ -182,13 +186,14 @@ signatures:
   - id: dial-no-path-between-routers
     aliases: [no-path]
     title: Controller cannot find a route between routers
+    resolved-headline: 'Dials failed for {duration}: the controller had no route between two routers'
     category: circuits
     severity: error
     program: controller
     operation: dial a service
     texts:
       - {text: "can't route from %s -> %s", values: [source-id, destination-id]} # controller/network/network_path.go
-      - can't route from %s -> %s. destination unreachable # controller/network/network_path.go
+      - {text: "can't route from %s -> %s. destination unreachable", values: [source-id, destination-id]} # controller/network/network_path.go
       - not routable (!srcR||!dstR) # controller/network/network_path.go
     capture: [error, routerId, operation, token]
     harmless-note: This is expected for a few seconds after a router or link comes up.
@@ -215,12 +220,28 @@ signatures:
       - cause: The dialer and listener have no link group in common.
         check: compare `link.dialers.groups` with `link.listeners.groups` in the router configurations.
     steps:
-      - check: List the links and look for the two routers. The table shows their names, and the error their IDs.
-        command: ziti fabric list links 'limit none'
+      - check: Look up the names of the two routers in the error, and list the links.
+        command: |-
+          ziti fabric list routers 'limit none'
+          ziti fabric list links 'limit none'
         expect: a link between them, or a chain of links through other routers.
         for: no-link
+      - case: they have no link, and no router has an address under Listeners
+        repair: Add a listener to the config of a router that both can reach, and restart it.
+        write: |
+          link:
+            listeners:
+              - binding: transport
+                bind: tls:0.0.0.0:<port>
+                advertise: tls:<hostname>:<port>
+        warning: restarting drops its connections. Advertise a name in the router's SANs, or it may not start.
       - case: they have no link
-        repair: Allow one to reach the other's link listener, or both to reach a third router.
+        check: Find out why the link listener cannot be reached.
+        command: '@log ziti-router | zlog'
+        expect: >-
+          a link dial error, such as a timeout at a firewall, and its repair. Without one, give the router a
+          `link.dialers` entry whose `groups` match the listener's.
+        run-on: each of the two routers
       - case: otherwise
         check: Validate both routers' links against the controller.
         command: ziti fabric validate router-links 'id="{source-id|the first router ID}" or id="{destination-id|the second router ID}"'
@@ -252,8 +273,10 @@ signatures:
         check: the controller logs `link fault` or `removing failed link` for these routers' link.
     steps:
       - repair: Retry the connection from the client.
-      - investigate: If the error recurs, search the controller's log for flapping links.
+        for: just-began
+      - investigate: Search the controller's log for flapping links.
         command: "@log-recent ziti-controller 1h | grep 'link fault'"
+        expect: repeated faults of one link. Run zlog on the logs of its two routers to find out why it drops.
         run-on: the controller's host
     see-also: The circuit event's cause is `PATH_MISSING_LINK`.
 
@@ -293,6 +316,7 @@ signatures:
     harmless-note: Occasional messages are expected while hosting applications or routers restart.
     retried: {subject: [error]}
     meaning: The dial or bind for which the router made the request fails.
+    resolved-meaning: The dials or binds for which the router made the requests failed.
     steps:
       - investigate: Look up the message in the `error` field.
         command: zlog explain {error|the text of the error field}
@@ -377,6 +401,7 @@ signatures:
 
   - id: dial-session-unknown-to-controller
     title: Controller rejected an invalid service session
+    resolved-headline: The controller rejected invalid service sessions for {duration}
     category: circuits
     severity: error
     program: controller
@@ -393,6 +418,8 @@ signatures:
       mobile clients may need a restart.
     retried: {subject: [token]}
     meaning: The client's session for this service was deleted, has expired or belongs to a different API session.
+    resolved-meaning: >-
+      The client's session for the service had been deleted, had expired or belonged to a different API session.
     causes:
       - cause: A policy or posture check briefly removed the client's access, which deleted its sessions.
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
@@ -432,6 +459,7 @@ signatures:
 
   - id: dial-login-unknown-to-controller
     title: Controller rejected an invalid API session
+    resolved-headline: The controller rejected invalid API sessions for {duration}
     category: circuits
     severity: error
     program: controller
@@ -443,6 +471,7 @@ signatures:
     harmless-note: One message per client is expected after a controller restarts with a new database.
     retried: {subject: [token]}
     meaning: The controller did not accept the client's API session, so the client must re-authenticate.
+    resolved-meaning: The controller did not accept the client's API session, so the client had to re-authenticate.
     causes:
       - cause: The API session expired or was removed by an identity change or `ziti edge delete api-session`.
         check: look for the identity in `ziti edge list api-sessions`.

@@ -32,13 +32,16 @@ signatures:
           logs only `responded with error`, without the ID.
         command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
         run-on: the controller's host
-      - repair: If dials keep failing, resolve the innermost error on the router that reported it.
+      - repair: If dials keep failing, analyze the log of the router that reported the error.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: that router's host
     see-also: >-
       The terminating router logs `failure while handling route update` for the same circuit, whose ID appears in
       `[s/…]`. In 1.x, `attemptNumber` runs 1, 2 and then 3 in the final message. In 2.0 and later, it runs 1, 1, 2.
 
   - id: routers-did-not-answer-in-time
     title: Controller timed out creating routes for a circuit
+    resolved-headline: 'Dials failed for {duration}: the controller timed out creating routes'
     category: circuits
     severity: error
     program: controller
@@ -49,6 +52,8 @@ signatures:
     harmless-note: A single timeout is expected when a router goes down.
     retried: {}
     meaning: A router on the path did not confirm its route within `network.routeTimeoutSeconds` (10 by default).
+    resolved-meaning: >-
+      A router on the path did not confirm its routes within `network.routeTimeoutSeconds` (10 by default).
     causes:
       - cause: >-
           The server behind a manually created `edge_transport` or `transport` terminator drops packets, so the router
@@ -63,15 +68,19 @@ signatures:
     steps:
       - investigate: Search the terminating router's log for the circuit. The error may appear a minute or two later.
         command: '@log-recent ziti-router 1h | grep -wF {circuitId}'
+        expect: a dial error that names the backend server, or nothing if the route never arrived.
         run-on: the terminating router's host
-      - check: Test the connection to the service's server.
+      - case: it names the backend server
+        check: Test the connection to that server.
         command: '@test-port {.host} {.port}'
-        expect: a connection. A refusal means that nothing is listening, and a timeout points to a firewall or route.
+        expect: a timeout. Start its host, or correct the firewall or route in front of it.
         run-on: the terminating router's host
-      - investigate: Search the controller's log for missed heartbeats from routers on the path.
+      - case: otherwise
+        check: Search the controller's log for missed heartbeats from routers on the path.
         command: "@log-recent ziti-controller 1h | grep 'heartbeat not received'"
+        expect: the router that is overloaded or has a poor connection. Run zlog on its log.
         run-on: the controller's host
-      - repair: >-
+      - prevent: >-
           If the terminator uses `edge_transport` or `transport`, set `connectTimeout: 5s` in that binding's `options`
           under `dialers:` so that the router reports errors in time.
         run-on: the terminating router's host
@@ -211,4 +220,5 @@ signatures:
     steps:
       - investigate: Find the router's `disconnected` message to learn why its control channel closed.
         command: '@log-recent ziti-controller 1h | grep disconnected'
+        expect: a line with the router's ID at that time. Run zlog on that router's log for the reason.
         run-on: the controller's host

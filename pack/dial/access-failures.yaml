@@ -29,7 +29,9 @@ diagnoses:
       - case: the requirement is intended
         repair: Bring the device into compliance.
       - case: otherwise
-        repair: Update the check to allow the device's current state.
+        repair: >-
+          Allow the device's values in the check, or remove the check from the policy in the console. For an OS check,
+          use `ziti edge update posture-check os`; `mac`, `domain` and `process` have their own subcommands.
         warning: a relaxed check applies to every policy that uses it.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
@@ -235,8 +237,8 @@ diagnoses:
         run-on: each of those routers
         for: router-offline
       - case: a common router is online
-        check: Test its advertised edge address.
-        command: '@test-port {dial.ingress|the router} {port|the edge listener port}'
+        check: Test its advertised edge address, which `-j` on those lists shows under `supportedProtocols`.
+        command: '@test-port {router-host|the advertised hostname} {port|the edge listener port}'
         expect: a successful connection. Otherwise, correct that address or the firewall.
         run-on: the client
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
@@ -335,7 +337,7 @@ diagnoses:
     remedy:
       - check: Check whether the identity exists and is enabled.
         command: ziti edge list identities 'name="{dial.client|the name}"' -j
-        expect: one identity, with `disabled` false.
+        expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
         repair: Enable it in the console, or wait until its `disabledUntil` time.
         risky: true
@@ -347,9 +349,10 @@ diagnoses:
         recipe: recipe-use-identity-token
         risky: true
       - case: otherwise
-        check: >-
-          Look for a certificate or connection error in the tunneler's log, and for the reason of the rejection in the
-          controller's.
+        check: Analyze the controller's log for the reason of the rejection.
+        command: '@log-recent ziti-controller 1h | zlog'
+        expect: a failed authentication. Otherwise, look for a certificate or connection error in the tunneler's log.
+        run-on: the controller's host
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list identities 'true limit none'

@@ -275,8 +275,8 @@ signatures:
       binding or malformed address. Before 2.0 this includes dials that the hosting application rejects and DNS
       failures, and before 0.33.0 also dial timeouts.
     steps:
-      - investigate: Read the terminating router's log for the underlying error.
-        command: "@log ziti-router | grep 'failure while handling route update'"
+      - investigate: Analyze the terminating router's log, which has the underlying error.
+        command: '@log ziti-router | zlog'
         run-on: the terminating router
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_GENERIC"}']
@@ -344,11 +344,12 @@ signatures:
     meaning: >-
       The terminating router got no response from the backend server, or from the hosting application if there is one.
     steps:
-      - investigate: Read the terminating router's log for the underlying error.
-        command: "@log ziti-router | grep 'failure while handling route update'"
+      - investigate: Analyze the terminating router's log, which has the underlying error.
+        command: '@log ziti-router | zlog'
         run-on: the terminating router
       - check: Find the backend address in the host config, and test it from the hosting side.
         command: ziti edge list service configs {service-id|the service} -j
+        expect: "`address` and `port` in the config of type host.v1 or host.v2."
       - repair: If the server does not respond, start it, or correct its address or the firewall in front of it.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DIAL_TIMED_OUT"}']
@@ -371,7 +372,10 @@ signatures:
     steps:
       - check: Find the backend address in the host config.
         command: ziti edge list service configs {service-id|the service} -j
-      - repair: Start the server, or correct the address and port in the host config.
+        expect: "`address` and `port` in the config of type host.v1 or host.v2."
+      - repair: >-
+          Start the server, or correct the address and port in the host config (`zlog rules show
+          recipe-correct-backend-address`).
         for: server-down
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_CONN_REFUSED"}']
@@ -416,6 +420,7 @@ signatures:
     steps:
       - check: Find the hostname in the host config, and resolve it on the terminating router.
         command: ziti edge list service configs {service-id|the service} -j
+        expect: "`address` and `port` in the config of type host.v1 or host.v2."
       - repair: Restore the DNS record or the resolver, or correct the hostname.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DNS_RESOLUTION_FAILED"}']
@@ -436,7 +441,13 @@ signatures:
     steps:
       - check: Compare the ports in the intercept and host configs.
         command: ziti edge list service configs {service-id|the service} -j
+        expect: the `name` of each config, and a port in `portRanges` that `allowedPortRanges` lacks.
       - repair: Add the port to `allowedPortRanges`, or remove it from the intercept config.
+        command: |-
+          ziti edge show config {.config|the name of that config} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the name of that config} -f config.json
+        run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         risky: true
     samples:

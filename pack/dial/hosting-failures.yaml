@@ -31,6 +31,20 @@ recipes:
             --configs {service|the service}-host,"${CONFIGS:?its current configs, separated by commas}"
         warning: an update replaces the list of configs, so clients lose any that you leave out.
 
+  - id: recipe-correct-backend-address
+    title: Correct the address of a service's backend server
+    purpose: repair
+    steps:
+      - do: Find the service's host config, whose type is host.v1 or host.v2.
+        command: ziti edge list service configs {service|the service}
+      - do: Set its `address` to that of the server, in place of any `forwardAddress`, and check its `port`.
+        command: |-
+          ziti edge show config {config|the name of the host config} > config.json &&
+          vi config.json &&
+          ziti edge update config {config|the name of the host config} -f config.json
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
+
 diagnoses:
   - id: dial-host-stopped
     title: 'Service has no terminators: its hosting tunneler is stopped'
@@ -153,9 +167,8 @@ diagnoses:
         recipe: recipe-give-output-back
         for: no-router-policy or router-offline
       - case: otherwise
-        check: >-
-          Look for a bind error in the log. If there is none, the hosting tunneler or application may need a restart.
-        command: '@log-last ziti-edge-tunnel 200'
+        check: Analyze its log. If that shows no bind error, the hosting tunneler or application may need a restart.
+        command: '@log ziti-edge-tunnel | zlog'
         run-on: '{dial.host|the hosting tunneler}'
       - confirm: Confirm that the service has a terminator again.
         command: ziti edge list service terminators {dial.service|the service}
@@ -198,8 +211,8 @@ diagnoses:
       - repair: Correct the DNS entry or the firewall rule that differs for {dial.host|the hosting tunneler}.
         for: others-succeed
       - repair: >-
-          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved,
-          correct the address in the service's host config.
+          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, correct
+          the address in the service's host config (`zlog rules show recipe-correct-backend-address`).
         for: not others-succeed
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
@@ -232,20 +245,23 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: The DNS lookup of {dial.server|the backend's hostname} fails where {dial.service} is hosted. {dial.whom}
+    summary: >-
+      The DNS lookup of {dial.server.host,dial.server|the backend's hostname} fails where {dial.service} is hosted.
+      {dial.whom}
     resolved-summary: >-
-      The overlay delivered dials to {dial.services}, but the DNS lookup of {dial.server|the backend's hostname}
-      failed on the hosting side. {dial.changed| }
+      The overlay delivered dials to {dial.services}, but the DNS lookup of
+      {dial.server.host,dial.server|the backend's hostname} failed on the hosting side. {dial.changed| }
     cause: >-
       The overlay delivers the dials, and the hosting side looks the name up with its own resolver, so the client's DNS
       plays no part.
     remedy:
-      - check: Look up the name as the hosting tunneler would.
+      - check: Look up the name where the service is hosted.
         command: '@resolve {backend-host,dial.server.host,dial.server|the server name}'
         expect: no address if the name or DNS is at fault.
         run-on: '{dial.host|the hosting tunneler}'
-      - case: the name is wrong
-        repair: Correct `address` in the service's host config, or set one in place of `forwardAddress`.
+      - case: the name is misspelled, or is only the name that clients dial
+        recipe: recipe-correct-backend-address
+        with: {service: '{dial.service}'}
       - case: it does not resolve
         repair: Restore its DNS record or the resolver.
       - case: it resolves and dials still fail
@@ -289,17 +305,8 @@ diagnoses:
         repair: Start the server at {dial.server|the service's backend address}.
         for: server-down
       - case: the server has moved
-        repair: Find the service's host config.
-        command: ziti edge list service configs {dial.service|the service} -j
-        for: not others-succeed
-      - case: the server has moved
-        repair: Correct `address` in that config.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
-        run-on: any host with the ziti CLI
-        warning: this changes every service that uses the config.
+        recipe: recipe-correct-backend-address
+        with: {service: '{dial.service}'}
         for: not others-succeed
       - case: otherwise
         repair: >-
@@ -342,15 +349,21 @@ diagnoses:
       The overlay delivered dials to {dial.services}, but the hosting side reported {dial.server|the backend server} as
       unreachable. {dial.changed| }
     remedy:
-      - check: Check that the host at {dial.server|the service's backend address} is up, and start it if it is not.
+      - check: Check whether the host at {dial.server|the service's backend address} is up, and still has that address.
+      - case: the host is down
+        repair: Start the host and its server.
         for: server-down
-      - repair: >-
-          If the host is up, check the route from {dial.host|the hosting tunneler} and the firewalls on the path, and
-          correct whichever blocks the port.
+      - case: the server has moved
+        recipe: recipe-correct-backend-address
+        with: {service: '{dial.service}'}
+        for: not others-succeed
+      - case: otherwise
+        repair: >-
+          Restore the route from {dial.host|the hosting tunneler}, or allow the port in the firewall that rejects it.
         risky: true
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'
-        expect: a successful connection. If the server has moved, correct its address in the service's host config.
+        expect: a successful connection. If the server has moved, test its new address instead.
         run-on: '{dial.host|the hosting tunneler}'
       - investigate: >-
           Find out whether the server at {dial.server|the service's backend address} was down, or a firewall or route in
@@ -385,6 +398,10 @@ diagnoses:
       {dial.egress|The terminating router}, through which {dial.service} is hosted, was not connected to the
       controller. {dial.changed| }
     remedy:
+      - check: Find the service's terminating router.
+        command: ziti edge list service terminators {dial.service|the service}
+        expect: its name in the Router column.
+        if: {unknown: dial.egress}
       - case: the router is not running
         repair: Start the router.
         command: '@start ziti-router'
@@ -422,8 +439,8 @@ diagnoses:
     kind: fault
     severity: error
     summary: >-
-      Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time} and has logged no restart.
-      Dials to {dial.services} fail. {dial.whom}
+      Router {dial.egress|on the hosting side}, through which {dial.service} is hosted, was stopped at {dial.stopped|an
+      unknown time} and has logged no restart. {dial.whom}
     resolved-summary: >-
       Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time}. Dials to {dial.services}
       failed.
@@ -557,10 +574,12 @@ diagnoses:
         run-on: '{dial.host|the hosting tunneler}'
         for: peer-error-unknown
       - case: the host cannot connect
-        repair: Start the backend server, or correct its address in the service's host config.
+        repair: >-
+          Start the backend server, or correct its address in the service's host config (`zlog rules show
+          recipe-correct-backend-address`).
         for: server-down
       - case: the destination is not allowed but should be
-        repair: Add it to the host config.
+        repair: Add it to `allowedAddresses`, `allowedPortRanges` or `allowedProtocols` in the host config.
         warning: every identity that can dial the service gains access to it.
         risky: true
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
@@ -611,38 +630,40 @@ diagnoses:
         expect: the `name` of each config, and a port in `portRanges` that `allowedPortRanges` lacks.
         for: [allowed-port-ranges, port-not-allowed]
       - repair: >-
-          Add the requested port to `allowedPortRanges`. If it should stay blocked, remove it from the intercept
-          config instead.
+          Add the requested port to `allowedPortRanges` in the host config. If it should stay blocked, remove it from
+          the intercept config instead.
         command: |-
-          ziti edge show config {.config|the config name} > config.json &&
+          ziti edge show config {.config|the name of that config} > config.json &&
           vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+          ziti edge update config {.config|the name of that config} -f config.json
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         for: allowed-port-ranges
         risky: true
       - check: Check the allow lists in the host config of {dial.service|the service}.
         command: ziti edge list service configs {dial.service|the service name} -j
+        expect: the `name` of the host config, and a list that lacks the value in the error.
         for: not allowed-port-ranges or source-ip or no-destination
       - repair: >-
           Add the rejected value to `allowedAddresses` or `allowedProtocols`, as the error says.
           If it should stay blocked, remove it from the intercept config instead.
         command: |-
-          ziti edge show config {.config|the config name} > config.json &&
+          ziti edge show config {.config|the name of that config} > config.json &&
           vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+          ziti edge update config {.config|the name of that config} -f config.json
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         for: not allowed-port-ranges or source-ip or no-destination
         risky: true
       - check: Compare `sourceIp` in the intercept config with `allowedSourceAddresses` in the host config.
         command: ziti edge list service configs {dial.service|the service name} -j
+        expect: the `name` of each config, and a `sourceIp` that the list does not cover.
         for: source-ip
       - repair: If that source IP is intended, add it to `allowedSourceAddresses`. Otherwise, correct `sourceIp`.
         command: |-
-          ziti edge show config {.config|the config name} > config.json &&
+          ziti edge show config {.config|the name of that config} > config.json &&
           vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+          ziti edge update config {.config|the name of that config} -f config.json
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service can then reach the server from that address.
         for: source-ip
@@ -675,9 +696,9 @@ diagnoses:
       - repair: If the hosting application is not running, start it.
         run-on: '{dial.host|the hosting tunneler}'
         for: stopped
-      - check: List the service's terminators.
-        recipe: recipe-see-hosts
-        with: {service: '{dial.service}'}
+      - check: Ask the routers which terminators they no longer have.
+        command: ziti fabric validate terminators
+        expect: the ID of each invalid terminator.
       - repair: If the stale terminator remains, delete it.
         command: ziti edge delete terminator "${TERMINATOR:?its ID}"
         warning: deleting a working terminator stops dials to its host.
@@ -708,7 +729,7 @@ diagnoses:
     remedy:
       - check: Check whether the identity exists and is enabled.
         command: ziti edge list identities 'name="{dial.host|the name}"' -j
-        expect: one identity, with `disabled` false.
+        expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
         repair: Enable it in the console, or wait until its `disabledUntil` time.
         risky: true
@@ -721,9 +742,10 @@ diagnoses:
         with: {host: '{dial.host|the hosting tunneler}'}
         risky: true
       - case: otherwise
-        check: >-
-          Look for a certificate or connection error in the tunneler's log, and for the reason of the rejection in the
-          controller's.
+        check: Analyze the controller's log for the reason of the rejection.
+        command: '@log-recent ziti-controller 1h | zlog'
+        expect: a failed authentication. Otherwise, look for a certificate or connection error in the tunneler's log.
+        run-on: the controller's host
       - confirm: Confirm that the service has a terminator again.
         command: ziti edge list service terminators {dial.service|the service}
         expect: at least one row.

@@ -151,12 +151,22 @@ diagnoses:
       The terminator has an unknown binding or a malformed address, or the router's config for that binding is
       invalid.
     remedy:
-      - recipe: recipe-see-hosts
+      - check: List the service's terminators.
+        recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - case: a manually created terminator has a mistyped binding or address
-        repair: Replace it. The address must be `<protocol>:<host>:<port>`.
+        repair: Create a replacement, and then delete the faulty one.
+        command: |-
+          ziti fabric create terminator {dial.service|the service} {dial.egress|the name of its router} \
+            tcp:{.server|the host and port of the backend server} &&
+          ziti fabric delete terminator {.id|the ID of the faulty terminator}
+        warning: deleting a working terminator stops dials to its host.
+        risky: true
       - case: otherwise
-        repair: Correct the setting in the router's config that the error names.
+        repair: Correct the setting in the router's config that the error names, and restart the router.
+        command: '@restart ziti-router'
+        run-on: '{dial.egress|the terminating router}'
+        warning: restarting drops all connections through the router.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list terminators 'true limit none'
@@ -216,15 +226,15 @@ diagnoses:
     kind: fault
     severity: warning
     summary: >-
-      The link from {link.from|one router} to {link.to|another} has dropped and recovered {link.times} times since
-      {link.since}. {link.cut| }
+      The link has dropped and recovered {link.times} times since {link.since}. Each time, its circuits must move to
+      another path, and fail if there is none. {link.cut| }
     resolved-summary: >-
       The link from {link.from|one router} to {link.to|another} dropped and recovered {link.times} times after
       {link.since}. {link.cut| }
     remedy:
       - check: Measure packet loss between the routers for several minutes, while the link is failing.
         command: mtr --report -c 300 {peer-host|the hostname of the other router}
-        expect: no loss at the last hop.
+        expect: loss or long delays at the last hop if the path is at fault.
         run-on: '{link.from|one of the routers}'
       - case: a backup or other bulk transfer fills the uplink at those times
         repair: Throttle that transfer.
@@ -232,9 +242,10 @@ diagnoses:
         repair: Have the network repaired from the hop where the loss begins.
       - case: otherwise
         repair: Raise the connection timeouts of firewalls, VPNs and load balancers on the path.
-      - confirm: Confirm that the link stays up. List the links now, and again after it would usually have failed.
-        command: ziti fabric list links 'limit none'
-        expect: the same link ID both times, and no new link errors in the routers' logs.
+      - confirm: After the link would usually have failed, confirm that it has stayed up.
+        command: "@log-recent ziti-router 24h | grep 'link closed'"
+        expect: no lines since the repair.
+        run-on: '{link.from|one of the routers}'
       - investigate: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
         for: resolved
     confirm:
@@ -280,6 +291,10 @@ diagnoses:
           Open the port in the firewalls or VPN on the path. The link recovers within five minutes, or an hour if the
           peer is marked unhealthy.
         risky: true
+      - case: it connects
+        check: Analyze the other router's log, which shows why it rejects the link.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: '{link.to|the other router}'
       - confirm: Confirm that the routers are linked.
         command: ziti fabric list links 'limit none'
         expect: a link between the two, with the status up.
