@@ -19,8 +19,12 @@ diagnoses:
       - repair: "Back up the database."
         command: '@controller snapshot-db'
         run-on: every controller of both clusters
-      - repair: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
-        command: ziti edge list identities
+      - repair: Choose which cluster's data to keep. Log in to each leader, and compare the data.
+        command: |-
+          ziti edge login {.first-api|the API address of one leader} -i first &&
+          ziti edge login {.second-api|the API address of the other} -i second &&
+          @compare-exports
+        expect: what only each cluster has.
         run-on: a host with the ziti CLI
       - repair: "Reset each controller of the other cluster, then add it to the cluster that you keep."
         command: zlog rules show recipe-fresh-data
@@ -77,7 +81,7 @@ diagnoses:
       The cluster rejects writes until all connected controllers run the same version. This is expected during a
       rolling upgrade.
     remedy:
-      - prevent: "Upgrade the controllers that run the older version, one at a time and the leader last."
+      - repair: "Upgrade the controllers that run the older version, one at a time and the leader last."
         warning: Do not downgrade a controller. An older version cannot open a database that has been migrated.
       - confirm: "Confirm that all members report the same version."
         command: '@cluster list'
@@ -109,7 +113,7 @@ diagnoses:
         command: '@test-port {f.address.host|its host} {f.address.port|its port}'
         expect: a successful connection. Otherwise, correct the firewall or the DNS record.
         run-on: '{f.leader}'
-        warning: Do not restart another voter until this one is back, or the cluster may lose quorum.
+        warning: do not restart another voter until this one is back, or the cluster may lose quorum.
       - confirm: Confirm that {f.node} is back.
         command: '@cluster list'
         expect: true under Connected.

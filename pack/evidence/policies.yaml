@@ -48,7 +48,9 @@ diagnoses:
         run-on: a host with the ziti CLI
         for: not service-has-none
       - repair: "Give {f.identity} one of those routers that is online."
-        command: ziti edge create edge-router-policy {.name|a name for the policy} --identity-roles '@{f.identity}' --edge-router-roles '@{.router|the name of the router}'
+        command: |-
+          ziti edge create edge-router-policy {f.identity}-routers \
+            --identity-roles @{f.identity} --edge-router-roles @{.router|the name of the router}
         run-on: a host with the ziti CLI
         for: not service-has-none
         risky: true
@@ -57,7 +59,9 @@ diagnoses:
         run-on: a host with the ziti CLI
         for: service-has-none
       - repair: "Assign {f.service} one of those routers that is online."
-        command: ziti edge create service-edge-router-policy {.name|a name for the policy} --service-roles '@{f.service}' --edge-router-roles '@{.router|the name of the router}'
+        command: |-
+          ziti edge create service-edge-router-policy {f.service}-routers \
+            --service-roles @{f.service} --edge-router-roles @{.router|the name of the router}
         run-on: a host with the ziti CLI
         for: service-has-none
         risky: true

@@ -75,7 +75,10 @@ diagnoses:
     cause: Clients need an online edge router to dial or host a service.
     remedy:
       - check: Check that the router is enrolled and running. Its log shows why it cannot reach the controller.
-        command: '@status ziti-router; @log-last ziti-router 50'
+        command: |-
+          @status ziti-router
+          @log-last ziti-router 50
+        expect: an empty log or a missing certificate if it was never enrolled.
         run-on: each router's host
       - case: the router was never enrolled
         repair: Run the openziti-router package's setup script with the enrollment token, and start the router.
@@ -84,6 +87,10 @@ diagnoses:
       - case: the router is stopped
         repair: Start it.
         command: '@start ziti-router'
+        run-on: each router's host
+      - case: otherwise
+        check: Analyze its log.
+        command: '@log ziti-router | zlog'
         run-on: each router's host
       - confirm: Confirm that the routers are online.
         command: ziti edge list edge-routers 'true limit none'
