@@ -279,7 +279,7 @@ diagnoses:
     remedy:
       - check: Test the peer's link port.
         command: '@test-port {fails.address.host|the other router} {fails.address.port|the port}'
-        expect: a timeout or a refusal. If it connects, the port is reachable again.
+        expect: a timeout or a refusal, unless the port is open.
         run-on: '{link.from|the dialing router}'
       - case: the connection is refused
         repair: Start the router.
@@ -291,7 +291,7 @@ diagnoses:
           Open the port in the firewalls or VPN on the path. The link recovers within five minutes, or an hour if the
           peer is marked unhealthy.
         risky: true
-      - case: it connects
+      - case: it connects, but the link stays down
         check: Analyze the other router's log, which shows why it rejects the link.
         command: '@log-recent ziti-router 1h | zlog'
         run-on: '{link.to|the other router}'

@@ -33,7 +33,7 @@ diagnoses:
           that would bootstrap a second cluster again.
         risky: true
         for: any
-      - prevent: Initialize exactly one controller. Start the others uninitialized and add them from the leader.
+      - prevent: When you next build a cluster, initialize only one controller, and add the others uninitialized.
     confirm: [{command: '@cluster list', expect: the two controllers still report different leaders}]
     alternatives:
       - cause: The lists were saved before and after a membership change

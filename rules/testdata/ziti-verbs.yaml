@@ -34,6 +34,8 @@ verbs:
   - {verb: "ziti fabric list links", max: 1}
   - {verb: "ziti fabric list routers", max: 1}
   - {verb: "ziti fabric list terminators", max: 1}
+  - {verb: "ziti fabric create terminator", min: 3, max: 3}
+  - {verb: "ziti fabric delete terminator", min: 1, max: -1}
   - {verb: "ziti fabric update router", min: 1, max: 1, flags: [--disabled]}
   - {verb: "ziti fabric validate router-data-model", max: 1}
   - {verb: "ziti fabric validate terminators", flags: [--fix-invalid]}
@@ -61,6 +63,7 @@ verbs:
   - {verb: "ziti edge list ext-jwt-signers", max: 1, flags: [-j]}
   - {verb: "ziti edge list identities", max: 1, flags: [-j]}
   - {verb: "ziti edge list posture-checks", max: 1, flags: [-j]}
+  - {verb: "ziti edge update posture-check os", min: 1, max: 1}
   - {verb: "ziti edge list service-edge-router-policies", max: 1, flags: [-j]}
   - {verb: "ziti edge list service-policies", max: 1, flags: [-j]}
   - {verb: "ziti edge list services", max: 1, flags: [-j]}
