@@ -16,19 +16,22 @@ signatures:
       - {when: {operation: health.event}}
     retried: {subject: [operation]}
     meaning: >-
-      The request in `operation` (`health.event`, `tunnel.health.event` or `tunnel.create.terminator`) failed for the
-      reason in `error`.
+      The controller could not complete {operation|a request} for a router. A failed health event only affects counters,
+      but without its terminator, a router does not host the service.
     causes:
       - cause: The terminator or session no longer exists.
         check: read `error`.
       - {id: tunnel-create-terminator, if: {text: [tunnel.create.terminator]}}
     steps:
-      - repair: Fix the cause in `error`, because the router is not hosting the service.
+      - repair: Find the policy that the router's identity lacks for the service, and follow that answer.
+        command: ziti edge policy-advisor identities {routerId} -q | zlog
         for: tunnel-create-terminator
       - check: If the operation is a health event, investigate only if the failures persist.
+        for: not tunnel-create-terminator
 
   - id: circuit-cut-for-lack-of-path
     title: Controller could not reroute a circuit
+    resolved-headline: Controller could not reroute circuits for {duration}
     category: circuits
     severity: error
     program: controller
@@ -42,8 +45,11 @@ signatures:
     harmless-note: This is expected when a router stops or restarts, for circuits that start or end there.
     retried: {}
     meaning: >-
-      There was no alternate path for the circuit, or a router did not accept the new route. After `error rerouting
-      circuit, removing`, or `error re-routing circuit` on attempt 1, the client must reconnect.
+      There was no alternate path for the circuit, or a router did not accept the new route. The client of a circuit
+      that was removed must reconnect.
+    resolved-meaning: >-
+      There was no alternate path, or a router did not accept the new route. The clients of removed circuits had to
+      reconnect.
     causes:
       - cause: No link or transit router is left between the circuit's routers.
         check: run `ziti fabric list links`.
@@ -57,7 +63,9 @@ signatures:
       - check: List the remaining links between the initiating and terminating routers.
         command: ziti fabric list links 'true limit none'
         expect: a chain of links between them with the status up. A gap shows which link or router failed.
-      - repair: Restore the failed link or router so that clients can reconnect.
+      - repair: If a link is missing, put the logs of its two routers in logs/, and follow that answer.
+        command: zlog logs/
+      - confirm: Connect again from an affected client, and confirm that the connection stays up.
       - prevent: Add a redundant path through another router.
     see-also: >-
       Clients see their connection close. Before 2.1.0, a reroute can choose the router that just disconnected
@@ -93,7 +101,9 @@ signatures:
     steps:
       - check: Check whether the router is connected to {ctrlId|each controller}.
         command: ziti fabric inspect connected-routers
-        expect: the router in every controller's list.
+        expect: >-
+          the router in every controller's list. If a running controller lacks it, check the firewall and route between
+          them.
       - repair: If a controller is down and has not been removed from the cluster, start it.
         command: '@start ziti-controller'
         run-on: the controller's host
@@ -115,7 +125,8 @@ signatures:
       - cause: Data was lost or reordered in transit, or the client's SDK has a bug.
         check: compare client and router versions, and note whether it is always the same client.
     steps:
-      - repair: Reconnect the client.
+      - repair: If the application has not reconnected, open its connection again.
+      - confirm: Repeat the transfer, and confirm that it completes.
       - prevent: If the error recurs, upgrade the client or router, whichever is older.
         warning: the upgrade restarts that process and drops its connections.
 

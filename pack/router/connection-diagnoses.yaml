@@ -48,6 +48,7 @@ diagnoses:
     severity: warning
     retried: {}
     summary: '{node} rejected router {unknown.router}, whose ID or certificate it does not have on record.'
+    resolved-summary: '{node} rejected router {unknown.router}, whose ID or certificate it did not have on record.'
     causes:
       - id: rejected-by-controller
         if:
@@ -60,38 +61,48 @@ diagnoses:
         check: the issuer of the certificate that arrives is not your CA.
         if: {not-text: [unenrolled router, fingerprint mismatch, enrollment incomplete, verify dialer, could not find router, router with id]}
       - {id: router-missing, if: {text: [unknown/unenrolled router, no router with id, router with id … not found]}}
-      - {id: router-on-record, if: {text: [fingerprint mismatch, enrollment incomplete, unknown authority]}}
+      - {id: router-on-record, if: {text: [fingerprint mismatch, incorrect fingerprint, enrollment incomplete, unknown authority]}}
       - id: rejected-by-router
         if: {text: [failed to verify certificate, 'ctrl (x509:'], not-text: [verify dialer]}
     remedy:
-      - investigate: Find out whether a proxy inspected the router's TLS traffic, or the controller's CA changed.
+      - investigate: >-
+          Ask whoever runs the site's firewall whether it inspected TLS at that time. If so, have the addresses of all
+          controllers and routers exempted. Otherwise, find out who changed the controller's CA.
         for: [resolved, not rejected-by-controller]
       - check: Check the issuer of the certificate that arrives.
         command: '@inspect-control-certificate {.host} {.port}'
-        expect: your network's CA.
+        expect: your network's CA. A firewall's or proxy's name means that it inspects TLS.
         run-on: the router's host
         for: not rejected-by-controller
-      - check: Check whether the router exists. Add `-j` to see fingerprints.
+      - check: Look for the router's ID, {unknown.router|which its log shows at startup}.
         command: ziti fabric list routers 'limit none'
-        expect: no row if it was deleted.
+        expect: >-
+          no row if it was deleted. If ONLINE is true, the rejected router may be an outdated copy on a second host.
         for: not rejected-by-router
       - case: the issuer is a firewall or proxy
         repair: >-
           Exempt the addresses of all controllers and routers from TLS inspection, for every router and tunneler at
           that site. Nothing needs a new enrollment.
         for: not rejected-by-controller
-      - case: the router does not belong to this network
+      - case: the router is a copy, or does not belong to this network
         repair: Stop the router.
         command: '@disable ziti-router'
         run-on: the router's host
         warning: this drops all connections through the router.
-      - case: the router exists with no fingerprint or a different one, or the network's own CA has changed
+      - case: the router is listed as offline
         repair: Re-enroll it, which also refreshes its CA bundle.
         recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
         warning: this invalidates the router's certificate immediately.
         risky: true
-        for: [not router-missing, any]
+        for: [not router-missing or rejected-by-router, any]
+      - case: the network's own CA has changed
+        repair: Re-enroll the router, which also refreshes its CA bundle.
+        recipe: recipe-enrol-router
+        with: {router: '{node.routerId}'}
+        warning: this invalidates the router's certificate immediately.
+        risky: true
+        for: [not rejected-by-controller, any]
       - case: the router was deleted by mistake
         repair: Recreate the router and enroll it.
         recipe: recipe-recreate-router
@@ -111,23 +122,28 @@ diagnoses:
     when:
       # A restarted controller learns of new routers only when the leader reconnects, after about ten seconds.
       - {confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {absent: start-controller, at: node, within: {of: unknown, from: -20s, to: 0s}}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, times: 2}]}
-      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, whose ID or certificate they do not have on record.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
+      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, whose ID or certificate they do not have on record.', resolved-summary: 'Several controllers rejected router {unknown.router}, whose ID or certificate they did not have on record.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
       - {name: rejected for 30 seconds, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
-      - {name: certificate from an untrusted CA, confidence: certain, summary: '{node} rejected a router whose certificate was issued by an untrusted CA.', steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
-      - {name: router does not trust the controllers, confidence: likely, title: Router does not trust the controller's certificate, headline: "{node|The router} rejected the controller's certificate: signed by unknown authority", summary: "The certificate that arrives from {refused.endpoint} does not chain to the router's CA bundle.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
-      - {name: enrollment incomplete, confidence: likely, summary: '{node} rejected router {unknown.router} because its re-enrollment was never completed.', steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
+      - {name: certificate from an untrusted CA, confidence: certain, summary: '{node} rejected a router whose certificate was issued by an untrusted CA.', resolved-summary: '{node} did not trust the CA that had issued the certificate of a router.', steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
+      - {name: router does not trust the controllers, confidence: likely, title: Router does not trust the controller's certificate, headline: "{node|The router} rejected the controller's certificate: signed by unknown authority", summary: "The certificate that arrives from {refused.endpoint} does not chain to the router's CA bundle.", resolved-headline: "{node|The router} rejected the controller's certificate for {duration}: signed by unknown authority", resolved-summary: "The certificate that arrived from {refused.endpoint} did not chain to the router's CA bundle, so the router had no control channel to it.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
+      - {name: enrollment incomplete, confidence: likely, summary: '{node} rejected router {unknown.router} because its re-enrollment was never completed.', resolved-summary: '{node} rejected router {unknown.router} while its re-enrollment was incomplete.', steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
 
   - id: router-certificate-expired
     title: Router certificate has expired
+    resolved-headline: Router {node} was locked out for {duration} because its certificate had expired
     layer: trust
     program: any
     kind: fault
     severity: error
-    summary: >-
-      A router authenticates with its client certificate, so it cannot open a control channel once that has expired.
+    summary: Without a valid client certificate, the router cannot connect to a controller, and carries no new circuits.
     resolved-summary: The router could not authenticate with its expired certificate.
     cause: Renewal needs a control channel, so a router cannot renew an expired certificate.
     remedy:
+      - check: Identify the rejected router, which connects from the address in the error's square brackets.
+        command: ziti fabric list routers 'limit none'
+        expect: false in its ONLINE column. Do not re-enroll a router that is online.
+        if: {known: refusal.count}
+        for: not resolved
       - case: the clock is ahead of the real time
         repair: Correct the clock instead of re-enrolling.
         command: sudo timedatectl set-ntp true
@@ -147,7 +163,7 @@ diagnoses:
       - case: otherwise
         repair: Re-enroll the router, which keeps its ID and policies.
         recipe: recipe-enrol-router
-        with: {router: '{node.routerId}'}
+        with: {router: '{refusal.router}'}
         warning: >-
           this invalidates the router's certificate immediately. Do not restart the router until you have the token;
           it could not reconnect.
@@ -157,6 +173,10 @@ diagnoses:
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
         expect: true in its ONLINE column.
+      - prevent: >-
+          Monitor the expiry date of each router's `identity.cert`. A router renews it in its last week, but only while
+          it is running and connected.
+        for: resolved
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past
@@ -230,7 +250,8 @@ diagnoses:
     resolved-summary: >-
       The same router ID connected from {one.host} and {two.host} in turn, and each replaced the other's control channel.
     remedy:
-      - investigate: Find out which of {one.host} and {two.host} is the copy.
+      - investigate: >-
+          Find out which of {one.host} and {two.host} is the copy, usually the host that was cloned or restored last.
       - repair: Stop the router, and keep it from starting again.
         command: '@disable ziti-router'
         run-on: the host with the copy
@@ -241,8 +262,8 @@ diagnoses:
         command: ziti edge create edge-router {.newname|a new name} -o router.jwt
         warning: do not re-enroll the existing router for this; that would lock out the original.
       - confirm: After five minutes, confirm that dials through the router succeed, and that the conflict has ended.
-        command: '@log-recent ziti-controller 5m'
-        expect: no new "router already connected" error.
+        command: '@log-recent ziti-controller 5m | grep ''router already connected'''
+        expect: no output.
         run-on: '{node}'
     confirm:
       - command: ziti fabric list routers 'limit none'
@@ -266,6 +287,7 @@ diagnoses:
 
   - id: router-connection-unsteady
     title: Router's control channel is flapping
+    resolved-headline: Control channel of {node} flapped for {duration}
     layer: control
     program: any
     kind: fault
@@ -277,24 +299,26 @@ diagnoses:
       These lines do not distinguish a firewall, load balancer or VPN timeout from packet loss or a second host using
       the same identity.
     remedy:
-      - investigate: >-
-          Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
-          closing the connection.
+      - investigate: List the times of the disconnects.
         command: |-
           @log ziti-router |
             grep -E 'starting reconnection process|underlay closed.*ch.ctrl/|ch.ctrl/.*underlay closed' |
             tail -20
+        expect: >-
+          equal intervals if a firewall, load balancer or VPN times the connection out. If so, raise that device's
+          timeout.
         run-on: '{node}'
       - check: If the intervals vary, measure packet loss to the controller.
         command: ping -c 100 -i 0.2 {.controller|the controller hostname}
         expect: 0% packet loss. Otherwise, repair the network path.
         run-on: '{node}'
-      - investigate: Check whether the controller logged a reason for closing the connection.
-        command: '@log-recent ziti-controller 1h'
+      - investigate: If no packets are lost, diagnose the controller's log for why it closes the connection.
+        command: '@log-recent ziti-controller 1h | zlog'
         run-on: the host of the controller
+      - confirm: After an hour, list the disconnects again, and confirm that there are no new ones.
     confirm:
       - command: ziti fabric list routers 'limit none'
-        expect: the router alternates between online and offline
+        expect: a router that alternates between online and offline
     alternatives:
       - cause: The controller is in a restart loop.
         check: all routers would disconnect at the same times.
@@ -321,18 +345,29 @@ diagnoses:
 
   - id: router-reconnect-storm
     title: Routers are reconnecting repeatedly or all at once
+    resolved-headline: Routers reconnected repeatedly or all at once
     layer: control
     program: any
     kind: fault
     severity: warning
     retried: {}
     summary: '{node} logged {broke.count} disconnects and replacements of router connections.'
+    resolved-summary: >-
+      {node} logged {broke.count} disconnects and replacements of router connections, which then stopped.
     remedy:
-      - investigate: Check {node} for a restart, hang or full disk at that time.
+      - investigate: Look for a restart, hang, network change or full disk at that time.
+        command: sudo journalctl -S '{incident-start}'
+        expect: >-
+          such an event if many routers dropped together. Two source addresses in the `router already connected` errors
+          of one router point to a clone.
+        run-on: '{node}'
       - repair: If one router alternates between two addresses, stop the clone, usually the newer installation.
         command: '@disable ziti-router'
         run-on: the clone's host
         warning: this drops all connections through that router.
+      - confirm: Confirm that the routers stay connected.
+        command: ziti fabric list routers 'limit none'
+        expect: true in the ONLINE column, with no new disconnect or rejection in the controller's log for ten minutes.
     confirm:
       - command: ziti fabric list routers 'limit none'
         expect: routers alternate between online and offline
@@ -348,5 +383,5 @@ diagnoses:
     when:
       # At startup, a 2.0 router learns of more controllers and redials each: up to three disconnects in 3s.
       - {confidence: likely, steps: [{see: [router-disconnected, router-replaced], at: node, times: 8, in: 10s, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
-      - {name: duplicate router identity, confidence: likely, summary: '{node} repeatedly rejected router {broke.router} because its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
+      - {name: duplicate router identity, confidence: likely, summary: '{node} repeatedly rejected router {broke.router} because its identity was already connected.', resolved-summary: '{node} repeatedly rejected router {broke.router} while its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
       - {confidence: possible, headline: 'Router {broke.router} may have an unstable control channel', summary: '{node} logged {broke.count} disconnects and replacements of the connection of router {broke.router}.', steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}

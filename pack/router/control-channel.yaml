@@ -64,7 +64,7 @@ signatures:
         expect: a line from the same time, with the reason.
         run-on: the controller's host
       - case: other controllers accept the router
-        repair: Fix the one that rejects it.
+        repair: Run zlog on the logs of all controllers together, because the data or CA bundle of this one differs.
       - case: that log shows an expired or mismatched certificate
         repair: Re-enroll the router.
         recipe: recipe-enrol-router
@@ -190,6 +190,7 @@ signatures:
 
   - id: router-side-no-controller-at-start
     title: Router exited because it could not connect to any controller
+    resolved-headline: '{subject|The router} exited at startup until it could connect to a controller'
     category: routers
     severity: critical
     symptom: true
@@ -204,6 +205,8 @@ signatures:
     meaning: >-
       No control channel came up within `ctrl.startupTimeout` (30 seconds by default). The router exits at every start
       until a controller accepts it.
+    resolved-meaning: >-
+      No control channel came up within `ctrl.startupTimeout` (30 seconds by default), so the router exited.
     causes:
       - cause: All controllers are down, or unreachable because of a firewall or DNS.
         check: read `error` in the preceding `unable to connect controller`.
@@ -233,7 +236,9 @@ signatures:
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
           restart drops its connections.
       - case: the connection is refused or times out
-        repair: Start the controller, or open its port in the firewall.
+        repair: Start the controller. If it is already running, open its port in the firewall.
+        command: '@start ziti-controller'
+        run-on: the controller's host
         risky: true
       - case: the error is `EOF`
         investigate: Find out why the controller rejects the router.
@@ -296,16 +301,21 @@ signatures:
         expect: it is running. Otherwise, start it; the router reconnects automatically.
         run-on: the controller's host
         for: stopped
-      - check: Check that the controller's control port is reachable.
+      - check: Test the controller's address, which is under `ctrl:` in the router's config.
         command: '@test-port {.host|the hostname of the controller} {.port|its control port}'
-        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
+        expect: >-
+          a successful connection. If it is refused or times out, restore the route or the firewall rule for that port.
         run-on: the router's host
       - investigate: If the controller was reachable, find out whether it rejected the connection.
         command: |-
           @log ziti-controller |
             grep -E 'handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled' |
             tail
+        expect: a line with the reason if it did. Pipe that line into zlog for the repair.
         run-on: the controller's host
+      - confirm: Confirm that the router has connected.
+        command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.
     samples:
       match:
         - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","id":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{}}'
@@ -468,6 +478,7 @@ signatures:
         check: run `ls -l` on the path in `configFile`.
         if: {text: [no such file or directory, permission denied], not-text: [unable to load identity]}
       - cause: Typical YAML mistakes are a tab, bad indentation and a missing quote.
+        resolved-meaning: The file was not valid YAML.
         confirmed-by: ['yaml: line']
       - cause: A certificate or key file is missing, as it is until the router is enrolled.
         if: {text: [unable to load identity … no such file or directory]}
@@ -482,7 +493,7 @@ signatures:
       - repair: Correct {configFile|the config file} at or just before the line that the error names.
         run-on: the affected host
         for: yaml-line
-      - repair: Correct the problem named at the end of the error.
+      - repair: Correct the setting or path that the error names in {configFile|the config file}.
         run-on: the affected host
         for: not yaml-line
       - repair: Start the router if it has not restarted automatically.
@@ -591,11 +602,10 @@ signatures:
     steps:
       - check: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"'
-        expect: no differences if the data model is intact.
+        expect: '"0 errors found". Otherwise, repeat the command with `--fix` (1.3 and later).'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         for: router-data-model
       - prevent: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
-        command: ziti version
         run-on: the router's host
         warning: upgrading restarts the router and drops all of its connections.
       - confirm: Confirm that the panic does not recur.

@@ -87,7 +87,7 @@ signatures:
         run-on: the controller's host
         for: [unreachable, not lookup, connect-fails, stopped]
       - check: Check that the controller's port is reachable.
-        command: '@test-port {.host} {.port}'
+        command: '@test-port {.host,endpoint.host} {.port,endpoint.port}'
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: [not eof or lookup or answered, connect-fails, any]
@@ -164,8 +164,9 @@ signatures:
         expect: '`tls:<host>:<port>` for every member.'
         run-on: the controller's host
       - case: a member's address is wrong
-        repair: Fix it in the cluster; the router cannot override it.
-        run-on: the controller's host
+        repair: Give that member a valid address; the router cannot override it.
+        command: zlog rules show recipe-move-member
+        warning: that procedure restarts the member, so check first that the other voters have quorum.
       - case: otherwise
         repair: >-
           Make sure that `ctrl.endpoint` is correct in the router's config. Then move the endpoints file aside and
@@ -178,12 +179,13 @@ signatures:
         warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
           to connect to. Restarting drops all of its connections.
-      - confirm: Confirm that the router is online.
-        command: ziti fabric list routers 'limit none'
-        expect: true in its ONLINE column.
+      - confirm: Confirm that the router has connected.
+        command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.
 
   - id: controller-stopped-answering
     title: Controller stopped responding to the router's heartbeats
+    resolved-headline: Controller did not respond to the router's heartbeats for {duration}
     category: routers
     severity: warning
     program: router
@@ -197,6 +199,7 @@ signatures:
     meaning: >-
       The controller did not respond within `ctrl.heartbeats.closeUnresponsiveTimeout` (30 seconds by default), so the
       router closed the control channel to reconnect.
+    resolved-meaning: The router closed the silent control channel, and later reconnected.
     causes:
       - cause: The controller's host is down or suspended, or the network path has failed.
         check: '`unable to connect controller` errors follow.'
@@ -212,8 +215,15 @@ signatures:
         for: stopped
       - check: Check that the router can reach the controller; it reconnects automatically.
         command: '@test-port {.host} {.port}'
-        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
+        expect: >-
+          a successful connection. If it is refused or times out, restore the route or the firewall rule for that port.
         run-on: the router's host
+      - repair: If the port is reachable, diagnose the controller's log for a hang or overload, and follow that answer.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
+      - confirm: Confirm that the router has connected.
+        command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.
     see-also: >-
       `{quote:router-connected}` marks recovery. Before 2.1.0, a router may keep a dead control channel
       for about 15 minutes without logging this message (openziti/ziti#4247).
@@ -233,9 +243,8 @@ signatures:
       - {text: failed to initialize data directory, file: router/router.go, level: error} # until 1.3.3
     capture: [dir, error]
     meaning: >-
-      The router falls back to the endpoints in its configuration when it cannot read this file, normally
-      `endpoints.yml` (`endpoints` before 1.5) in the same directory. It exits if the directory cannot be created
-      (`failed to initialize`) or, in 1.3.1 and earlier, if the file is empty.
+      The router saves the controllers' addresses in this file, and falls back to `ctrl.endpoint` if it is unreadable.
+      It exits if the directory cannot be created or, in 1.3.1 and earlier, if the file is empty.
     causes:
       - cause: The file is empty or truncated, for example because the disk filled up.
         check: inspect the file named in `loading controller endpoints from`.
@@ -253,7 +262,7 @@ signatures:
         command: sudo grep -n -A4 '^ctrl' {.configuration|the configuration file}
         expect: '`tls:<host>:<port>`, with the controller''s current name and control port.'
         run-on: the router's host
-      - repair: Restore ownership of the directory and file to the service account.
+      - repair: If another user owns the directory or file, give them back to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
       - repair: >-
@@ -267,6 +276,9 @@ signatures:
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
           to connect to. Restarting drops all of its connections.
         for: not no-directory
+      - confirm: Confirm that the router's next start does not log this error, and that it connects.
+        command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.
 
   - id: controller-list-not-saved
     aliases: [router-side-endpoints-file]
@@ -290,9 +302,12 @@ signatures:
           configuration mount in a container.
         check: run `ls -l` and `df -h` on the path in `error`.
     steps:
-      - check: Check disk space and permissions, and make the file named in `error` writable.
+      - check: Check for free space, and who owns the router's files.
         command: 'df -h; @list-data ziti-router'
-        expect: free space, and files that belong to the service account.
+        expect: free space, and files that belong to the service account. If the disk is full, make room.
+        run-on: the router's host
+      - repair: If another user owns the files, give them back to the service account.
+        command: '@restore-owner ziti-router'
         run-on: the router's host
       - repair: >-
           If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
@@ -309,3 +324,29 @@ signatures:
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
           current file to the new location first, or the router will have no controller.
         versions: <1.4
+      - confirm: After the router's next start, confirm that it does not log this error again.
+
+recipes:
+  - id: recipe-reach-controller
+    title: Restore a router's connection to a controller
+    purpose: repair
+    summary: Find out whether the controller is down, unreachable or rejecting the router, which redials automatically.
+    steps:
+      - check: Test the controller's address, which is under `ctrl:` in the router's config.
+        command: '@test-port {controller|the controller hostname} {control-port|its control port}'
+        expect: a connection, a refusal or a timeout.
+        run-on: the router's host
+      - case: the connection is refused
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+      - case: the test fails in another way
+        repair: >-
+          Bring the controller's host back online, or restore the DNS record, route or firewall rule for that address.
+      - case: it connects
+        repair: Find out why the controller does not accept the router, and follow that answer.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
+      - confirm: Confirm that the router has connected.
+        command: ziti fabric inspect connected-routers
+        expect: the router in every controller's list.

@@ -49,6 +49,12 @@ signatures:
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         warning: the resync can also crash a router that runs 1.3.0 to 2.0.0.
         versions: '>=1.3'
+      - repair: If the errors continue, restart the router, so that it synchronizes again.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+        versions: <1.3
+      - confirm: Repeat the validation, and confirm that it ends with "0 errors found".
     see-also: With `gap detected`, the `error` field shows the indexes involved.
 
   - id: router-skipped-known-keys
@@ -93,14 +99,16 @@ signatures:
     steps:
       - check: Check that the router is connected to a controller, which resends the model automatically.
         command: ziti fabric inspect connected-routers
-        expect: the router in at least one controller's list.
+        expect: the router in at least one controller's list. Otherwise, restore its control channel first.
       - repair: Restore ownership of the file to the service account.
         command: '@restore-owner ziti-router'
         run-on: the router's host
         for: permission-denied
+      - confirm: Confirm that a client can connect to a service through this router.
 
   - id: client-token-refused-by-router
     title: Router rejected a client's API session token
+    resolved-headline: '{subject|The router} rejected API session tokens for {duration}'
     category: routers
     severity: error
     states-cause: true
@@ -119,6 +127,7 @@ signatures:
       - {when: {error: token is expired}}
     retried: {}
     meaning: JWT validation failed, so the router rejected the client's connection or request.
+    resolved-meaning: JWT validation failed, so those clients could not use the router.
     causes:
       - cause: The token expired, for example while the device was asleep.
         confirmed-by: [token is expired]
@@ -154,12 +163,18 @@ signatures:
       - repair: >-
           If a controller's certificate was renewed while it was running, restart the controllers one at a time, so that
           routers learn the new key (openziti/ziti#4116).
+        command: '@restart ziti-controller'
+        run-on: each controller's host
         warning: >-
           in a cluster, wait for each controller to rejoin, to preserve quorum. With one controller, authentication
           and dials pause.
         for: key-missing
+        impact: stop
       - repair: If one client keeps failing instead of re-authenticating, restart it.
         run-on: the client's host
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
     see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'
 
   - id: router-login-list-not-synchronized
@@ -202,6 +217,9 @@ signatures:
       - prevent: Upgrade the controller or the router, whichever is older.
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: sync-strategy
+      - confirm: Confirm that the router has synchronized with the controller.
+        command: ziti edge list edge-routers 'limit none' -j
+        expect: '`isOnline` true and `syncStatus` SYNC_DONE for the router.'
 
   - id: router-crashed-on-message
     title: Router panicked while handling a controller message
@@ -225,11 +243,14 @@ signatures:
       - cause: The router has a bug.
         check: the panic recurs when the versions match.
     steps:
+      - restore: Start the router if it has not restarted automatically.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: stopped
       - check: Compare the routers' Version column with the controllers' version.
         command: ziti fabric list routers 'true limit none'
         expect: the same minor version on routers and controllers.
-      - prevent: Upgrade everything to the same minor version, starting with the controllers.
-        run-on: all controllers and routers
+      - repair: If they differ, upgrade everything to the same minor version, starting with the controllers.
         warning: back up the controller databases first. Restarting a router drops all of its connections.
       - prevent: If the panic recurs with matching versions, report it with the panic message.
     see-also: '`starting ziti router` follows once the router has been restarted.'
@@ -247,7 +268,11 @@ signatures:
     capture: [error]
     meaning: The router exited at startup. This is a bug, because an invalid interval falls back to the default.
     steps:
-      - prevent: Upgrade the router to the latest version.
+      - repair: Upgrade the router to the latest version that its controllers support.
+      - repair: Start the router.
+        command: '@start ziti-router'
+        run-on: the router's host
+        for: any
       - prevent: If the panic recurs, report it with `error` and the stack trace.
     samples:
       match:
@@ -271,7 +296,7 @@ signatures:
         check: list the CAs with `ziti edge list cas`.
         confirmed-by: [negative serial number]
     steps:
-      - check: Find the CA whose `fingerprint` matches the logged `kid`.
+      - check: Find the CA whose `fingerprint` is {kid|the logged kid}.
         command: ziti edge list cas 'limit none' -j
         expect: one match if it is a third-party CA.
       - case: a CA matches
@@ -291,6 +316,7 @@ signatures:
           with the same subject, key and SANs.
         run-on: the controller's host
         warning: a root CA with a different subject or key locks out every router and client.
+      - confirm: Confirm that a client with a certificate from that CA can connect to a service.
     see-also: Affected clients are rejected with `client certificate not issued by a trusted CA`.
 
   - id: router-ca-of-controller-unknown
@@ -317,12 +343,13 @@ signatures:
         cause: A control channel exists, but it has no controller certificates.
         if: {text: [has no certificates]}
     steps:
-      - investigate: Find out why the control channel is down; clients retry automatically once it is restored.
-        command: "@log ziti-router | grep 'unable to connect controller' | tail -3"
-        run-on: the router's host
+      - recipe: recipe-reach-controller
         for: not no-certificates
       - check: Check that the router's controller endpoints start with `tls:`. If they do, report the message as a bug.
         for: no-certificates
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
 
   - id: posture-check-crashed-at-router
     title: Posture check evaluation panicked on the router
@@ -359,6 +386,7 @@ signatures:
         for: mac-check
       - check: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
+        expect: a value for each of its requirements. Fill in any that is empty.
       - repair: >-
           Recreate the posture check with `ziti edge create posture-check process-multi`, using AllOf or AnyOf and the
           same paths, `--hash-sigs`, `--signer-fingerprints` and `--role-attributes`. Then swap it into the policies.
@@ -367,12 +395,12 @@ signatures:
           one, or the policies will admit devices that they should block.
         for: invalid-semantic
       - prevent: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
-        command: ziti version
         run-on: the router's host
         warning: >-
           upgrading restarts the router and drops its connections. Do not remove the check from the policy to silence
           the error; that opens the service to unchecked devices.
         for: not invalid-semantic
+      - confirm: Confirm that the denied client can connect to the service.
     see-also: The client's dial fails with a posture check error.
 
   - id: mfa-answer-not-counted-by-router
@@ -407,15 +435,15 @@ signatures:
       - {id: unknown-posture-response, if: {text: [unknown posture response type]}}
     steps:
       - repair: Ask the user to enter the MFA code again.
-        run-on: the user's device
         for: not unknown-posture-response
       - check: If many users are affected, check the router's connections to the controllers.
         command: ziti fabric inspect router-controllers
-        expect: a connection to each controller.
+        expect: a connection to each controller. Without one, the router may lack that controller's signing key.
         for: not unknown-posture-response
       - repair: Take no action unless a posture check fails. If one does and the client is newer, upgrade the router.
         warning: upgrading restarts the router and drops its connections.
         for: unknown-posture-response
+      - confirm: Confirm that the user can connect to a service that requires the posture check.
 
   - id: token-key-unreadable
     title: Router cannot parse a JWT signing key or CA certificate
@@ -450,6 +478,9 @@ signatures:
       - repair: If one matches, reissue that controller's certificates.
         recipe: recipe-controller-certificate
         warning: routers and clients will reject the controller if the CA changes or a SAN is missing.
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
     see-also: >-
       If no controller matches, `kid` is a CA's fingerprint; see `client-ca-unreadable-for-router`. Controllers log the
       same error for other cluster members' keys.
@@ -502,6 +533,12 @@ signatures:
       - repair: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         versions: '>=1.3'
+      - repair: If the errors continue, restart the router, so that it synchronizes again.
+        command: '@restart ziti-router'
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+        versions: <1.3
+      - confirm: Repeat the validation, and confirm that it ends with "0 errors found".
     see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
     samples:
       match:
@@ -531,15 +568,18 @@ signatures:
         cause: The model contains a value that cannot be serialized.
         if: {text: [invalid UTF-8]}
     steps:
-      - check: >-
-          Check disk space and permissions, and make the directory in `error` writable. The router retries every 30
-          seconds by default.
+      - check: Check for free space, and who owns the router's files.
         command: 'df -h; @list-data ziti-router'
+        expect: free space, and files that belong to the service account. If the disk is full, make room.
+        run-on: the router's host
+        for: not not-serialized
+      - repair: If another user owns the files, give them back to the service account.
+        command: '@restore-owner ziti-router'
         run-on: the router's host
         for: not not-serialized
       - investigate: Report the error as a bug.
         for: not-serialized
-      - confirm: Confirm that the router no longer logs this error.
+      - confirm: Confirm that the router no longer logs this error. It retries every 30 seconds by default.
 
   - id: router-restarts-for-data-model
     title: Router is restarting to switch data model mode

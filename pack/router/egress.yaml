@@ -14,6 +14,7 @@ signatures:
     harmless-note: This is harmless if the controller's retry succeeds, and expected while the backend server restarts.
     retried: {subject: [destination]}
     meaning: The router could not set up its part of a circuit, so the dial attempt failed.
+    resolved-meaning: The router could not set up its part of the circuits, so those dials failed.
     causes:
       - cause: With binding `edge`, the hosting application rejected the dial, did not respond or has disconnected.
         check: read the hosting application's log at the same time.
@@ -24,20 +25,21 @@ signatures:
       - cause: The link to the next hop is missing.
         if: {text: [invalid link destination]}
     steps:
-      - investigate: If `binding` is `edge`, read the hosting application's log at the same time.
+      - investigate: If an application or tunneler hosts the service (`binding` is `edge`), run zlog on its log.
         run-on: the hosting tunneler's host
-      - check: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
+      - check: If the router hosts the service itself, test the connection to the backend server.
         command: '@test-port {.host} {.port}'
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: connect-fails
-      - repair: Start the hosting application or the backend server, whichever is down.
+      - repair: If the hosting application or the backend server is down, start it.
     see-also: >-
       The controller logs `route attempt for circuit failed` with the same `circuitId`, and the initiating router and
       the client log the same error, wrapped. `attempt` counts from 0; `attemptNumber` is the controller's count.
 
   - id: terminator-outlived-its-host
     title: Dial was routed to a stale terminator
+    resolved-headline: Dials to {services} were routed to a stale terminator for {duration}
     category: circuits
     severity: warning
     program: router
@@ -53,6 +55,7 @@ signatures:
     retried: {subject: [destination]}
     meaning: >-
       The router no longer has this terminator. The controller deletes it and tries another one.
+    resolved-meaning: The controller still listed a terminator that the router no longer had.
     causes:
       - cause: The hosting application had just disconnected.
         check: the router logs `terminator removed from router set` at info level with the same `terminatorId`.
@@ -73,6 +76,7 @@ signatures:
 
   - id: host-refused-the-client
     title: Hosting application rejected the dial
+    resolved-headline: Hosting application rejected dials to {services} for {duration}
     category: circuits
     severity: error
     program: router
@@ -82,6 +86,7 @@ signatures:
     capture: [circuitId, destination, terminatorAddress, bindConnId, connId, serviceId, sessionId, error]
     retried: {subject: [destination]}
     meaning: The dial reached the application that hosts the service, which rejected it.
+    resolved-meaning: The dials crossed the overlay and reached the application that hosts the service.
     causes:
       - id: dial-tcp
         cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
@@ -100,7 +105,7 @@ signatures:
         if: {text: [did not receive peer crypto key, crypto method mismatch, failed to establish crypto]}
       - {id: crypto, if: {text: [crypto]}}
     steps:
-      - investigate: Read the hosting application's log at the same time for the reason.
+      - investigate: Run zlog on the hosting application's log, which has the reason, and follow that answer.
         run-on: the hosting tunneler's host
         for: peer-error-unknown
       - check: Check that the backend server is running and reachable.
@@ -144,7 +149,9 @@ signatures:
     steps:
       - investigate: Read the hosting tunneler's log, which is the only one that records the reason.
         command: '@log-recent ziti-edge-tunnel 1h | @search hosted_service'
-        expect: the backend server's address and the error.
+        expect: >-
+          the backend server's address and the error. If the host config does not allow the destination, pipe these
+          lines into zlog for the repair.
         run-on: the hosting tunneler's host
         for: peer-error-unknown
       - check: Test the connection to the backend server.
@@ -159,6 +166,7 @@ signatures:
 
   - id: host-does-not-answer
     title: Dial timed out waiting for the hosting application
+    resolved-headline: Dials to {services} timed out waiting for the hosting application for {duration}
     category: circuits
     severity: error
     program: router
@@ -168,13 +176,16 @@ signatures:
     capture: [circuitId, destination, serviceId, sessionId, error]
     retried: {subject: [destination], noise: 10}
     meaning: The router forwarded the dial to the hosting application but received no reply within 5 seconds.
+    resolved-meaning: The router forwarded the dials to the hosting application, which did not reply within 5 seconds.
     causes:
       - cause: The application's host is asleep or offline, and the router has not detected it yet.
         check: the application's log has a gap followed by a reconnect.
       - cause: The hosting application is hung or overloaded.
         check: review its CPU usage and log.
       - cause: The tunneler is still waiting for the backend server, which is offline or behind a firewall.
-        check: run `nc -vz -w 5 <host> <port>` on the hosting tunneler's host.
+        check: >-
+          run `nc -vz -w 5 <host> <port>` on the hosting tunneler's host. A Go tunneler reports that error in time only
+          if `listenOptions.connectTimeout` in host.v1 is below 5s.
     steps:
       - investigate: Read the hosting tunneler's log from the time of the dial.
         command: '@log-recent ziti-edge-tunnel 1h'
@@ -184,12 +195,12 @@ signatures:
         repair: Bring the hosting application back online.
         for: stopped
       - case: the backend server does not respond
-        repair: >-
-          Fix it. A Go tunneler reports that error in time only if `listenOptions.connectTimeout` in host.v1 is below
-          5s.
+        repair: Start that server, or restore the route or firewall rule between it and the hosting tunneler.
       - case: the hosting application is hung
-        repair: Restart it.
+        repair: Restart it. This command is for ziti-edge-tunnel.
+        command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
+        warning: restarting drops the application's connections.
     see-also: >-
       The router first logs `sending dial request to sdk` at info level with the `circuitId`, and no result. The
       circuit event's failure cause is `ROUTER_ERR_DIAL_TIMED_OUT`.
@@ -231,22 +242,26 @@ signatures:
         for: too-many-open
       - investigate: If the limit is reached again, find the service that holds the connections open.
         command: ziti fabric list circuits 'limit none'
+        expect: far more rows for one service than for the others.
         for: too-many-open
       - check: Test the connection to the backend server, from inside the container if the router runs in one.
         command: '@test-port {.host} {.port}'
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: "{.at|the router's host}"
         for: [not too-many-open, connect-fails]
+      - repair: If that fails, start the backend server, or open its port in the firewall.
+        for: [not too-many-open, connect-fails, server-down, any]
+        risky: true
       - repair: If the server's name is right, restore its DNS record, or fix the router's resolver.
         if: {text: [no such host]}
         for: not too-many-open
-      - repair: If that fails, start the backend server, or open its port in the firewall.
-        for: [not too-many-open, connect-fails, server-down]
-        risky: true
       - repair: >-
           If the server is at a different address, correct it in the service's host.v1 config or static terminator.
           127.0.0.1 is the router itself.
         command: ziti edge list service configs {.service,serviceId|the service}
+        expect: >-
+          the host config's name. Save it with `ziti edge show config NAME > config.json`, edit it, and apply it with
+          `ziti edge update config NAME -f config.json`.
         for: not too-many-open
     see-also: >-
       In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
@@ -279,19 +294,19 @@ signatures:
     meaning: >-
       The service forwards the destination that the client requests, and the hosting side rejected {requested|the
       request}.
+    resolved-meaning: >-
+      The service forwarded the client's destination, and the hosting side rejected {requested|the request}.
     causes:
       - cause: The intercept.v1 config covers more addresses, ports or protocols than host.v1 allows.
         check: >-
           compare the service's intercept.v1 with `allowedAddresses`, `allowedPortRanges` and `allowedProtocols`.
+        resolved-meaning: The intercept.v1 config covered more than host.v1 allowed.
         if: {text: [is not in allowed]}
       - id: required-but-not
         cause: The client sent no destination to forward, as happens when it dials through an SDK or in proxy mode.
         check: host.v1 sets `forwardAddress` or `forwardPort`.
         if: {text: [required but not provided]}
     steps:
-      - repair: Dial through an intercept, or set a fixed `address`, `port` and `protocol` in host.v1.
-        warning: fixed values send every client of this config to that one destination.
-        for: required-but-not
       - check: Find the name of the service's host config.
         command: ziti edge list service configs {.service,serviceId|the service}
         expect: a config of type host.v1 or host.v2.
@@ -307,6 +322,16 @@ signatures:
         warning: every identity that can dial a service with this config gains access to what you add.
         for: not required-but-not
         risky: true
+      - repair: >-
+          If the client cannot dial through an intercept, replace the `forward` and `allowed` settings in host.v1 with a
+          fixed `address`, `port` and `protocol`.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: fixed values send every client of this config to that one destination.
+        for: required-but-not
     see-also: >-
       To edit a config, save it with `ziti edge show config NAME` and apply a copy with `ziti edge update config NAME -f
       FILE`, which replaces all of it. A hosting tunneler logs this error itself, and the router wraps it in
@@ -375,6 +400,7 @@ signatures:
 
   - id: route-over-lost-link
     title: Circuit was routed over a link that no longer exists
+    resolved-headline: Circuits were routed over a link that had closed
     category: circuits
     severity: warning
     program: router
@@ -392,6 +418,7 @@ signatures:
     meaning: >-
       The controller chose a link that this router has already closed. The router reports the fault, and the
       controller removes the link and tries an alternate path.
+    resolved-meaning: The controller still listed a link that this router had closed, so routes over it failed.
     causes:
       - cause: The link had just failed.
         check: the router logs `link closed` with the same link ID.
@@ -428,11 +455,14 @@ signatures:
     steps:
       - investigate: Look for an unresponsive backend server, whose address precedes `i/o timeout`.
         command: "@log-recent ziti-router 1h | grep 'i/o timeout'"
+        expect: many lines with one address. No output means that the dial rate itself is too high.
         run-on: the router's host
-      - repair: If a server is unresponsive, fix it so that the queue can drain.
-      - prevent: >-
-          If the dial load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:`
-          and restart the router.
+      - case: a server is unresponsive
+        repair: Start it, or restore the route to it, so that the queue can drain.
+      - case: otherwise
+        repair: >-
+          Raise `xgressDialWorkerCount` (default 128) and `xgressDialQueueLength` (default 1000) under `forwarder:`, and
+          restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
@@ -464,5 +494,5 @@ signatures:
           a successful connection. A refusal means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: connect-fails
-      - repair: Restore connectivity between the router and the controller.
+      - repair: If the test fails, start the controller, or restore the route or firewall rule for that port.
     see-also: The controller logs `timeout creating routes` with the same `circuitId`.

@@ -38,7 +38,8 @@ signatures:
         warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
         for: token-expired
         risky: true
-      - check: Check which certificate the token's URL presents.
+      - check: >-
+          Check which certificate the controller's API address presents. The token has that address in its `iss` claim.
         command: '@inspect-certificate {.host} {.port}'
         expect: the controller's own. Another issuer means that a proxy terminates TLS.
         run-on: the router's host
@@ -100,22 +101,28 @@ signatures:
     steps:
       - check: Check that the controller returns its CA bundle.
         command: '@curl -k https://{.host}:{.port}/.well-known/est/cacerts'
-        expect: a long base64 string.
+        expect: a long base64 string. Anything else suggests a proxy, which must pass TLS through instead.
         run-on: the router's host
       - check: Check the dates and SANs of the controller's API certificate.
         command: '@inspect-certificate {.host} {.port}'
-        expect: a future notAfter date, and the token's hostname among the SANs.
+        expect: >-
+          a future notAfter date, and the token's hostname among the SANs. Otherwise, reissue it as `zlog rules show
+          recipe-controller-certificate` describes.
         run-on: the router's host
         for: tls-fails
-      - repair: Fix the problem, then retry enrollment with the same token.
+      - repair: Enroll again with the same token, and start the router.
         command: |-
           @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router
+          @restore-owner ziti-router &&
+          @start ziti-router
         expect: '"registration complete".'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: router-enrolment-failed
     symptom: true
@@ -204,6 +211,9 @@ signatures:
         warning: this invalidates the router's certificate immediately. Do not re-enroll a working router.
         for: [token-used, not http-status-500 or wrong-bit-size]
         risky: true
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: router-enrolment-with-identity-token
     title: Router enrollment used an identity's token
@@ -283,15 +293,19 @@ signatures:
       - cause: The `--jwt` flag was omitted.
         check: the logged path is empty.
     steps:
-      - repair: Enroll again, passing the correct path to `--jwt`.
+      - repair: Enroll again with the correct path, and start the router.
         command: |-
           @enroll-router {.jwt|the absolute path of the token file} &&
-          @restore-owner ziti-router
+          @restore-owner ziti-router &&
+          @start ziti-router
         expect: '"registration complete".'
         run-on: the router's host
         warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
 
   - id: router-enrolment-side-notes
     title: Non-fatal notice during router enrollment
@@ -349,9 +363,11 @@ signatures:
         repair: Set it in `.env`, beside the Compose file.
         run-on: the container host
       - repair: >-
-          Recreate the controller's container and then the router's, keeping their volumes. Only an uninitialized
-          controller fills in `ziti.env`; otherwise, correct the file manually first.
+          Recreate the containers, which keeps their volumes. Only an uninitialized controller fills in `ziti.env`;
+          otherwise, correct the file manually first.
+        command: docker compose up -d --force-recreate
         run-on: the container host
+        warning: this restarts every container in the Compose file, and discards files that are not in a volume.
       - confirm: Confirm that the router is online.
         command: ziti fabric list routers 'limit none'
         expect: true in its ONLINE column.
@@ -375,7 +391,7 @@ diagnoses:
     cause: Issuing a new enrollment token invalidated the old certificate, and the token has not been used yet.
     remedy:
       - check: Check whether the router's token is still valid.
-        command: ziti edge list edge-routers 'limit none' -j
+        command: ziti edge list edge-routers 'id="{unknown.router}"' -j
         expect: >-
           a past `enrollmentExpiresAt`. Otherwise, ask whether another administrator is enrolling the router, because
           a new token replaces theirs.
@@ -384,6 +400,10 @@ diagnoses:
         with: {router: '{unknown.router}'}
         warning: a new token replaces the one that was issued.
         risky: true
+      - prevent: >-
+          Next time, issue a router's new token only when you can use it right away, because issuing it invalidates the
+          current certificate.
+        for: resolved
     confirm:
       - command: ziti edge list edge-routers 'limit none' -j
         expect: '`isVerified` is false for the router'

@@ -23,8 +23,10 @@ signatures:
       - investigate: >-
           If this happens often, check the controller's log for route timeouts. Ignore occasional occurrences.
         command: "@log-recent ziti-controller 1h | grep 'timeout creating routes'"
-        expect: lines that name the router that is slow to respond.
+        expect: lines that name the router that is slow to respond. Without any, suspect the links.
         run-on: the controller's host
+      - repair: Put the logs of the controller and of the routers on the path in logs/, and follow that answer.
+        command: zlog logs/
     see-also: >-
       The `xgress` field, `{c/CIRCUIT|@/ADDRESS}<Terminator>`, contains the circuit ID to search for in other logs.
 
@@ -41,6 +43,7 @@ signatures:
     harmless-note: Occasional failures are expected while hosting applications restart.
     retried: {subject: [service, token]}
     meaning: The controller rejected or could not create the circuit, so the dial failed.
+    resolved-meaning: The controller rejected or could not create the circuits, so those dials failed.
     causes:
       - id: timeout-waiting-for
         cause: >-
@@ -49,11 +52,13 @@ signatures:
         check: read the controller's log at that time. A `connectTimeoutSeconds` of 0 fails immediately.
         if: {text: [timeout waiting for message reply]}
     steps:
-      - investigate: Check the controller's log to find out why it did not respond in time.
-        command: '@log-recent ziti-controller 10m'
+      - investigate: Diagnose the controller's log to find out why it did not respond in time.
+        command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
         for: timeout-waiting-for
-      - repair: Troubleshoot the reason shown in the `error` field.
+      - repair: Diagnose the controller's log, which shows where the circuit failed, and follow that answer.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
         for: error-unknown
     see-also: >-
       In 1.3 and later, `_context` ends in `i{CLIENT/…}`, where CLIENT is the identity ID (Go SDK) or
@@ -63,6 +68,7 @@ signatures:
 
   - id: router-has-no-controller-for-dial
     title: Router has no controller available to create a circuit
+    resolved-headline: '{subject|The router} had no controller available to create circuits for {duration}'
     category: circuits
     severity: error
     program: router
@@ -76,6 +82,7 @@ signatures:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
     meaning: Only a controller can create a circuit. The router had no usable control channel, so it rejected the dial.
+    resolved-meaning: Without a usable control channel, the router rejected its clients' dials.
     causes:
       - cause: >-
           The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
@@ -96,7 +103,9 @@ signatures:
         command: '@start ziti-controller'
         run-on: the controller's host
       - case: the router keeps logging `unable to connect controller`
-        repair: Restore the path to the control port that the message names.
+        repair: Get the repair for that error.
+        command: '@log ziti-router | grep ''unable to connect controller'' | tail -3 | zlog'
+        run-on: the router's host
       - case: otherwise
         repair: Restart the router.
         command: '@restart ziti-router'
@@ -131,6 +140,7 @@ signatures:
     harmless-note: This is expected for a few seconds after the identity, service or policy is created.
     retried: {subject: [identityId]}
     meaning: The router, which enforces service policies for OIDC clients, denied this client's dial or bind.
+    resolved-meaning: The router, which enforces service policies for OIDC clients, denied this client's dials or binds.
     causes:
       - cause: No service policy of the required type, Dial or Bind, links the identity to the service.
         check: run `ziti edge policy-advisor identities <identity> <service> -q`.
@@ -146,6 +156,7 @@ signatures:
     steps:
       - check: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks 'true limit none'
+        expect: the requirement of the check that the error names.
         for: posture-check-failed
       - check: Check the identity's access to the service.
         command: ziti edge policy-advisor identities {identityId} {.service} -q
@@ -243,7 +254,10 @@ signatures:
     steps:
       - check: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{serviceName}"'
-        expect: a row for it if it exists.
+        expect: a row for it. Otherwise, correct the name that the application dials.
+        for: service-not-found
+      - repair: If the service exists, resync the router data model.
+        command: ziti fabric validate router-data-model 'id="{node.routerId|the ID that ziti fabric list routers shows}"' --fix
         for: service-not-found
       - repair: Configure the client to authenticate with OIDC or to use the V1 dial path.
         for: not service-not-found or no-service-header
@@ -252,6 +266,7 @@ signatures:
 
   - id: client-login-unknown-to-router
     title: Router rejected a client with an unknown API session
+    resolved-headline: '{subject|The router} rejected clients with unknown API sessions for {duration}'
     category: circuits
     severity: error
     program: router
@@ -264,6 +279,9 @@ signatures:
     meaning: >-
       The router found no API session for the client's token and closed the connection. The message may contain the
       token, so redact it before sharing.
+    resolved-meaning: >-
+      The router found no API session for the client's token. The message may contain the token, so redact it before
+      sharing.
     causes:
       - cause: The client is reusing an API session that expired or was deleted.
         check: '`subjects` identifies the client, and `ziti edge list api-sessions` lists legacy API sessions.'
@@ -276,7 +294,8 @@ signatures:
         command: ziti edge list edge-routers 'limit none'
         expect: true in its ONLINE column.
       - case: the router is offline
-        repair: Start the controller, or restore the router's path to its control port.
+        repair: Restore its control channel.
+        command: zlog rules show recipe-reach-controller
       - case: one client is still rejected after a minute
         repair: Restart it so that it re-authenticates.
         run-on: the client's host
@@ -285,6 +304,9 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
     see-also: C SDK clients log the same error after `connect rejected:`.
 
   - id: client-connection-not-accepted
@@ -302,8 +324,12 @@ signatures:
     retried: {subject: [error]}
     meaning: The edge listener dropped an incoming connection during setup, for the reason in the error.
     steps:
-      - investigate: If a client cannot connect, compare this error with the one in the client's log at the same time.
-        run-on: the client's host
+      - investigate: >-
+          If a client cannot connect, analyze its log together with the router's. If none is affected, the connections
+          probably come from a scanner or health check.
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
     samples:
       match:
         - '{"error":"no token attribute provided","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
@@ -337,10 +363,14 @@ signatures:
         run-on: the client's host
       - repair: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
         warning: back up the database first. Upgrading restarts each router and drops its connections.
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
     see-also: C SDK clients log the same error after `connect rejected:`.
 
   - id: client-certificate-expired-at-router
     title: Router rejected an expired client certificate
+    resolved-headline: '{subject|The router} rejected an expired client certificate for {duration}'
     category: circuits
     severity: error
     states-cause: true
@@ -350,6 +380,7 @@ signatures:
       - client certificate is expired and auth policy does not allow expired certs # router/xgress_edge/connections.go, from 2.0.0-pre12
     capture: [error]
     meaning: According to the router's clock, the client's certificate has expired or is not yet valid.
+    resolved-meaning: By the router's clock, the client's certificate had expired or was not yet valid.
     causes:
       - cause: The client did not renew its certificate in time.
         check: run `openssl x509 -noout -enddate -in <certificate>`.
@@ -368,9 +399,13 @@ signatures:
       - repair: Add the token in the device's tunneler, or enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt identity.jwt --out {.identity}-new.json
         run-on: the client's host
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
 
   - id: api-session-certificate-expired-at-router
     title: Router rejected an expired API session certificate
+    resolved-headline: '{subject|The router} rejected an expired API session certificate for {duration}'
     category: circuits
     severity: error
     states-cause: true
@@ -382,6 +417,8 @@ signatures:
     meaning: >-
       According to the router's clock, the short-lived certificate of the client's API session has expired or is not
       yet valid. The identity does not need to be re-enrolled.
+    resolved-meaning: >-
+      By the router's clock, the short-lived certificate of the client's API session had expired or was not yet valid.
     steps:
       - check: Check the clocks for skew, and correct them if necessary.
         command: '@show-clock'
@@ -390,6 +427,9 @@ signatures:
         for: clock-wrong
       - repair: Restart the client so that it requests a new certificate.
         run-on: the client's host
+      - confirm: >-
+          Connect to a service from a client that was rejected, and confirm that the router does not log this error
+          again.
     samples:
       match:
         - '{"error":"API session certificate is expired","file":"github.com/openziti/ziti/v2/router/xgress_edge/accept.go:288","level":"error","msg":"failure accepting edge channel u{classic}->i{Qx3k} with underlay","time":"2026-11-22T20:02:53.424Z"}'
@@ -432,10 +472,8 @@ signatures:
       - repair: If the router's version differs from the controller's, upgrade the older one. Otherwise, report a bug.
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: unexpected-response
-      - repair: Restore the router's connection to a controller.
+      - recipe: recipe-reach-controller
         for: ctrl-not-ready
-      - repair: Troubleshoot the reason shown in `error creating circuit (…)` or `error creating session (…)`.
-        for: not service-with-id
       - check: Check that the service in the listener's `service:` option exists.
         command: ziti fabric list services 'name="{.service}" or id="{.service}"'
         expect: one row.
@@ -443,6 +481,10 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+      - repair: If the service exists, diagnose the controller's log, which shows where the circuit failed.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
+        for: not service-with-id
     see-also: >-
       `failure creating circuit` has an empty error; the reason is in the next line or the controller's log. For these
       dials, the controller logs `route attempt for circuit failed` but not `responded with error`.

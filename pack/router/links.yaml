@@ -88,6 +88,12 @@ signatures:
         for: no-network-interface
       - check: Find the peer router's name and address.
         command: ziti fabric list routers 'id="{target|the ID of the peer router}"'
+        expect: its address in the Listeners column.
+        for: expired
+      - check: Check that the peer's client certificate, in `identity.cert`, is still valid.
+        command: sudo openssl x509 -noout -enddate -in {.cert|the certificate}
+        expect: a future date. Otherwise, follow `zlog rules show recipe-enrol-router` instead of restarting.
+        run-on: the other router's host
         for: expired
       - repair: Restart the peer router with `--extend` (the default in the Linux package) to renew its certificates.
         command: '@restart ziti-router'
@@ -110,6 +116,7 @@ signatures:
       - case: otherwise
         check: Read why the peer rejected the link.
         command: "@log ziti-router | grep -E 'router id mismatch|unable to verify|connection handler error' | tail"
+        expect: a line with the reason. Pipe it into zlog for the repair.
         run-on: the other router's host
         for: eof
       - check: Look up the peer router.
@@ -153,6 +160,7 @@ signatures:
 
   - id: link-heartbeat-missing
     title: Router link heartbeat timed out
+    resolved-headline: Link heartbeats of {nodes|the router} timed out for {duration}
     class: silence
     category: routers
     severity: warning
@@ -170,6 +178,7 @@ signatures:
     meaning: >-
       No heartbeat response arrived for 30 seconds. Circuits on an unresponsive link stall, and it closes after a minute
       (`link.heartbeats.closeUnresponsiveTimeout`).
+    resolved-meaning: The peer router's heartbeat responses stopped arriving, so the circuits on that link stalled.
     causes:
       - cause: The peer's host is down or suspended, or the network path has failed.
         check: find the link from `channelId` in `ziti fabric list links`.
@@ -181,15 +190,23 @@ signatures:
         command: ziti fabric list links 'true limit none'
         expect: a row with both routers and the status up.
         for: no-link
-      - check: >-
-          If the link is still down, check whether the peer router is online, and restore it or the network path to it.
+      - check: If the link is still down, look up the peer router.
         command: ziti fabric list routers 'true limit none'
-        expect: true in its ONLINE column.
+        expect: true under ONLINE, and its link address under Listeners. If it is offline, start it or its host.
+      - check: If the peer is online, test the link address.
+        command: '@test-port {.host} {.port}'
+        expect: >-
+          a successful connection. If it is refused or times out, restore the route or the firewall rule for that port.
+        run-on: the router that dials the link
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     see-also: '`link closed` follows, then `{quote:link-up}` on recovery.'
 
   - id: link-broken-off
     aliases: [router-side-link-failed]
     title: Router link failed
+    resolved-headline: '{subject|The router} lost a link: {error}'
     category: routers
     severity: warning
     program: router
@@ -201,6 +218,7 @@ signatures:
     harmless-note: One occurrence is expected each time the peer router restarts.
     retried: {limit: 10m, once: true}
     meaning: A write to an active link failed, so the router closed the link, which interrupted its circuits.
+    resolved-meaning: A write to the link failed, so the router closed it, which interrupted its circuits.
     causes:
       - cause: The peer router may have stopped or restarted.
         check: read the log of the router in `routerId`.
@@ -210,10 +228,21 @@ signatures:
       - cause: This router closed the link itself.
         if: {text: [use of closed network connection]}
     steps:
-      - check: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
+      - check: Check whether the link is back up; routers redial automatically.
         command: ziti fabric list links 'true limit none'
         expect: a row with both routers and the status up.
         for: no-link
+      - repair: >-
+          If it is down or keeps failing, test the peer's link port. `ziti fabric list routers`
+          shows it under Listeners.
+        command: '@test-port {.link-host|the link address} {.link-port|its port}'
+        expect: >-
+          a successful connection. If it is refused, start the peer; if it times out, restore the route or firewall
+          rule.
+        run-on: the router that dials the link
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     see-also: '`link closed` follows.'
 
   - id: link-dialled-to-wrong-router
@@ -299,7 +328,7 @@ signatures:
       - cause: The link listener had just closed, or the peer disconnected.
         confirmed-by: [link listener is closed, EOF]
     steps:
-      - repair: Restore this router's connection to a controller.
+      - recipe: recipe-reach-controller
         for: no-controller
       - check: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links 'true limit none'
@@ -317,8 +346,12 @@ signatures:
         risky: true
         for: not no-controller
       - case: otherwise
-        repair: Check this router's connection to a controller, and restore it.
+        repair: Check this router's control channel, without which it cannot verify a peer.
+        command: zlog rules show recipe-reach-controller
         for: not no-controller
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router
@@ -336,8 +369,8 @@ signatures:
       - {when: {msg: failed to send router links on reconnect}, without: [link-news-not-sent-by-router], within: 10m}
     retried: {}
     meaning: >-
-      The controller in `ctrlId` missed a link update. With a stale link table, a controller may ignore working links or
-      route over dead ones. The router tries once in 2.0 and earlier; later versions log `gave up` after three attempts.
+      {ctrlId|A controller} missed a link update, so it may ignore working links or route over dead ones.
+      The router tries once in 2.0 and earlier, and three times in later versions.
     causes:
       - cause: The control channel was congested or dropped again immediately.
         check: look for `unable to connect controller` or `disconnected` nearby.
@@ -369,15 +402,20 @@ signatures:
       - cause: Dials to many slow or unreachable routers are piling up.
         check: count the `error dialing link` messages.
     steps:
-      - prevent: If this persists, use link groups to reduce the number of links.
+      - case: some routers cannot or need not link
+        repair: Give them different `groups` under `link.dialers` and `link.listeners`, and restart them.
         run-on: the routers' hosts
-        warning: routers that share no group lose their link.
-      - prevent: >-
-          If you need all of the links, raise `forwarder.linkDialQueueLength` (default 1000) and
-          `forwarder.linkDialWorkerCount` (default 32), then restart the router.
+        warning: routers that share no group lose their link, and restarting drops their connections.
+      - case: otherwise
+        repair: >-
+          Raise `forwarder.linkDialQueueLength` (default 1000) and `forwarder.linkDialWorkerCount` (default 32), then
+          restart the router.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
 
   - id: link-bookkeeping
     title: Cleanup of a closed or duplicate link

@@ -127,6 +127,9 @@ signatures:
         run-on: the router's host
         warning: restarting drops all connections through this router.
         for: any
+      - confirm: Confirm that the router started without this error, and is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     see-also: If the proxy is required, `unable to connect controller` follows.
 
   - id: controller-could-not-connect-to-router
@@ -151,7 +154,10 @@ signatures:
       - check: Check whether the router is connected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
         expect: the router's ID under each controller that it is connected to.
-      - repair: If it is not, fix the problem in `error`; the controller redials automatically.
+      - repair: If it is not, diagnose the controller's side of the connection, and follow that answer.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
+      - confirm: Repeat the first command, and confirm that every controller lists the router.
 
   - id: router-greeting-not-sent
     title: Router's edge hello exchange with the controller failed
@@ -193,6 +199,9 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
+      - confirm: Confirm that the router has synchronized with the controller.
+        command: ziti edge list edge-routers 'limit none' -j
+        expect: '`isOnline` true and `syncStatus` SYNC_DONE for the router.'
     see-also: Affected clients report that no edge routers are available for their services.
 
   - id: router-sent-settings-not-applied
@@ -215,16 +224,18 @@ signatures:
         for: removal
       - check: List the `configs` assigned to the router.
         command: ziti edge list edge-routers 'id="{node.routerId|the ID that ziti fabric list routers shows}"' -j
+        expect: the IDs of its configs.
         for: not removal
-      - repair: Remove the config of type `configType` by listing only the configs to keep.
+      - repair: Remove the config of type {configType|named in the message} by listing only the configs to keep.
         command: ziti edge update edge-router {node.routerId|the ID that ziti fabric list routers shows} --config {.config-to-keep|the config to keep}
-        versions: '>=2.1'
         warning: this replaces the whole list, so any config that you omit is removed.
+        versions: '>=2.1'
         for: not removal
       - prevent: If the config is needed, upgrade the router to a version that supports its type.
         run-on: the router's host
         warning: upgrading restarts the router and drops its connections.
         for: not removal
+      - confirm: Confirm that the router no longer logs this error.
     see-also: >-
       Configs that are accepted but fail to apply appear only in the controller's `managed config […]` alert events.
 
@@ -243,6 +254,7 @@ signatures:
     steps:
       - repair: Return to the last router version that worked.
         run-on: the router's host
+      - confirm: Confirm that the router starts without this message.
       - prevent: Report the message as a bug, including `baseType`, `version` and `supported`.
     samples:
       match:
@@ -484,6 +496,7 @@ signatures:
 
   - id: controller-connection-lost
     title: Router lost its control channel
+    resolved-headline: '{subject|The router} had no control channel to {peers|a controller} for {duration}'
     category: routers
     severity: warning
     program: router
@@ -497,18 +510,16 @@ signatures:
       - {when: {msg: currently subscribed controller has changed}}
     retried: {limit: 10m, once: true}
     meaning: >-
-      The connection to the controller in `ctrlId` closed or changed. A router reconnects automatically, but carries no
-      new circuits while it has no controller.
+      The connection to {ctrlId|a controller} closed. The router reconnects automatically, but carries no new circuits
+      while it has no controller.
+    resolved-meaning: Until the router reconnected, {ctrlId|the controller} could not route new circuits through it.
     causes:
       - cause: The controller stopped, restarted or closed the connection.
         check: at the same time, the controller logs `disconnected` with this router's ID.
       - cause: The network path to the controller failed.
         check: '`unable to connect controller` errors follow.'
     steps:
-      - check: Check whether the router has reconnected.
-        command: "@log ziti-router | grep -E '{quote:router-connected}|unable to connect controller' | tail -3"
-        run-on: the router's host
-      - repair: If the router has not reconnected, start the controller or restore the network path to it.
+      - recipe: recipe-reach-controller
     see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
   - id: tunnel-geneve-not-started
@@ -535,13 +546,14 @@ signatures:
     steps:
       - check: Find the process or interface that is using UDP port 6081.
         command: '@show-port 6081; ip -d link show type geneve'
+        expect: a process or a Geneve interface. No output means that the port is free again.
         run-on: the router's host
         for: not operation-not-permitted
       - case: you do not use a gateway load balancer
         repair: 'Remove the `binding: geneve` listener.'
         run-on: the router's host
       - case: the port is in use
-        repair: Free it.
+        repair: Stop that process, or move the interface to another port.
         run-on: the router's host
         warning: do not stop another process until you know what depends on it.
         for: not operation-not-permitted
@@ -561,6 +573,7 @@ signatures:
         run-on: the router's host
         warning: restarting drops all connections through this router.
         for: any
+      - confirm: Confirm that the router starts without this error.
 
   - id: tunnel-geneve-packet-lost
     title: Router dropped a Geneve packet

@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: router-identity-not-loaded
     title: Router cannot load its identity certificate or key
+    resolved-headline: '{subject|The router} could not load its identity certificate or key for {duration}: {error}'
     category: routers
     severity: critical
     program: router
@@ -16,8 +17,8 @@ signatures:
     unless:
       - {msg: '{quote:controller-start-failed}'} # controller/config/config.go has the same text
     capture: [error]
-    meaning: >-
-      The router could not load the `identity` section of its configuration, and exited.
+    meaning: The router cannot authenticate without the files in its `identity` section, so it exits at every start.
+    resolved-meaning: The router exited at every start until the files in its `identity` section were usable.
     causes:
       - cause: The router has not been enrolled, so its certificates do not exist yet.
         check: run `ls -l` on the paths under `identity`.
@@ -65,7 +66,7 @@ signatures:
         warning: >-
           back up the existing files first. The controller rejects a set that predates the last certificate renewal.
         for: not permission-denied
-      - case: you have no backup
+      - case: files are corrupt or missing, and you have no backup
         repair: Re-enroll the router.
         command: zlog rules show recipe-enrol-router
         warning: >-
@@ -77,10 +78,9 @@ signatures:
         command: '@start ziti-router'
         run-on: the affected host
         for: any
-      - confirm: Confirm that the router stays up.
-        command: '@status ziti-router'
-        expect: it is still running a minute after its start.
-        run-on: the router's host
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
       detected here: the router starts, and the controller rejects it.
@@ -121,14 +121,15 @@ signatures:
         check: the message ends with the invalid value.
         if: {not-text: [not found, was found but, invalid SAN URI]}
     steps:
-      - check: Print a sample configuration for this version to compare with yours.
-        command: ziti create config router edge --routerName example
-        expect: a `csr` section under `edge`.
-        run-on: the affected host
       - repair: >-
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
         command: 'sudo grep -n -A14 csr: {.configuration|the configuration file}'
+        write: |
+          csr:
+            sans:
+              dns: [localhost, <hostname>]
+              ip: [127.0.0.1]
         run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
@@ -335,8 +336,18 @@ signatures:
       - cause: A duration has no unit, or a number is out of range.
         if: {not-text: [error parsing … address in listener config, must provide, must express, must be an integer, "missing 'bind'"]}
     steps:
-      - repair: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
+      - repair: >-
+          Correct the entry that the message names. This is a minimal section; a router that only dials needs no
+          `listeners`.
         command: sudo grep -n -A12 '^link' {.configuration|the configuration file}
+        write: |
+          link:
+            dialers:
+              - binding: transport
+            listeners:
+              - binding: transport
+                bind: tls:0.0.0.0:<port>
+                advertise: tls:<host>:<port>
         run-on: the affected host
       - repair: Start the router if systemd has not already restarted it.
         command: '@start ziti-router'
@@ -369,7 +380,8 @@ signatures:
     unless:
       - {msg: {is: error starting raft}}
     capture: [error]
-    meaning: The router exited during startup.
+    meaning: The router exits at every start, and carries no traffic, until the error is corrected.
+    resolved-meaning: The router exited during startup, and carried no traffic until a later start succeeded.
     causes:
       - cause: A link or control channel listener's port is in use, or its address does not exist on this host.
         if: {text: [apply local link config, error starting ctrl channel listener]}
@@ -404,8 +416,11 @@ signatures:
     steps:
       - repair: Correct the setting named at the end of the message.
         run-on: the affected host
-      - repair: Run the enrollment again with the same token.
+      - repair: Run the enrollment again with the same token, and start the router.
         run-on: the affected host
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/ziti/router/enrollgw.go:59","level":"panic","msg":"could not load config: error parsing configuration: invalid value","time":"2026-11-22T20:02:53.424Z"}'
@@ -413,6 +428,7 @@ signatures:
   - id: router-link-port-not-opened
     aliases: [router-side-start-failed]
     title: Router cannot start its link listener
+    resolved-headline: '{subject} could not start its link listener for {duration}: {error}'
     category: routers
     severity: critical
     program: router
@@ -425,6 +441,7 @@ signatures:
       error: error
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: The router could not apply its `link` configuration or open its link listener, and exited.
+    resolved-meaning: The router exited at every start until it could open its link listener.
     causes:
       - cause: Another process is using the port.
         check: run `sudo ss -ltnp`.
@@ -497,10 +514,12 @@ signatures:
     capture:
       listen-port: {field: text, regex: 'listen (?:tcp|udp)\d? \S*:(\d+): '}
     meaning: An entry under `listeners` failed to start, so the router exited.
+    resolved-meaning: An entry under `listeners` failed to start, so the router exited each time.
     causes:
       - id: address-already-in
         cause: Another process had already bound the port.
         check: run `sudo ss -ltnp`.
+        resolved-meaning: Another process held the port.
         if: {text: [address already in use]}
       - cause: The listener's `address` does not exist on this host.
         check: run `ip addr`.

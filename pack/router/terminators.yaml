@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: host-router-has-no-controller
     title: 'Router cannot create a terminator: no controller available'
+    resolved-headline: '{subject|The router} could not create terminators for {duration}: no controller available'
     category: circuits
     severity: error
     program: router
@@ -19,6 +20,7 @@ signatures:
     meaning: >-
       The control channel was down or, with `channel too busy`, congested. A bind takes effect only when it reaches a
       controller, and is retried automatically.
+    resolved-meaning: The control channel was down or congested, so binds did not reach a controller until it recovered.
     causes:
       - cause: The router has lost its control channel.
         check: >-
@@ -33,9 +35,13 @@ signatures:
         for: stopped
       - check: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: '@test-port {.controller|the controller hostname} {.port}'
-        expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
+        expect: >-
+          a successful connection. If it is refused or times out, restore the route or the firewall rule for that port.
         run-on: the router's host
         for: connect-fails
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service on this router within 3 minutes.
     see-also: >-
       Dials fail with `service … has no terminators` until the router logs `{quote:terminator-up}` with the same
       `terminatorId`.
@@ -52,8 +58,8 @@ signatures:
     harmless-note: One occurrence is expected while policies are being created.
     retried: {subject: [service]}
     meaning: >-
-      The router's built-in tunneler could not host the service, for the reason in `error`. It retries a failed bind
-      every 2 to 3 minutes.
+      The router's built-in tunneler cannot host {service|the service} without a terminator. It retries every 2 to 3
+      minutes.
     causes:
       - cause: >-
           A service edge router policy for the service, or an edge router policy for the router's identity, is
@@ -136,7 +142,10 @@ signatures:
         run-on: the rejected router's host
         warning: >-
           do not do this while the controller is down; the router cannot serve clients until it downloads a new model.
-      - repair: Wait a few minutes for a rejected router to retry, or restart a rejected hosting application.
+      - repair: If a hosting application was rejected, restart it. A router retries automatically.
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service on this router within 3 minutes.
     see-also: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
   - id: terminator-request-for-foreign-one
@@ -172,7 +181,11 @@ signatures:
         for: terminator-not-found
       - check: Identify the router and check whether its files were copied to or from another host.
         command: ziti fabric list routers 'id="{routerId,sourceRouter|the router ID}"'
+        expect: >-
+          its name. If its files were copied, see `zlog rules show terminator-id-conflict`. Otherwise, report the
+          message as a bug.
         for: not terminator-not-found
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
 
   - id: terminator-removal-failing
     title: Router cannot remove stale terminators
@@ -207,7 +220,7 @@ signatures:
     steps:
       - check: Check the controller's load, and whether many hosting applications are restarting.
         command: uptime
-        expect: a load below the number of CPU cores.
+        expect: a load below the number of CPU cores. The router retries, so the errors end when the load drops.
         run-on: the controller's host
         for: rate-limited
       - check: Check that the controller is running.
@@ -219,8 +232,13 @@ signatures:
         command: '@cluster list'
         expect: one leader.
         run-on: any controller's host
-      - repair: Start the controller or restore quorum.
+      - repair: If a controller is stopped, start it.
+        command: '@start ziti-controller'
+        run-on: the controller's host
         for: not rate-limited
+      - confirm: Confirm that no stale terminators remain.
+        command: ziti fabric validate terminators
+        expect: no invalid terminator.
     see-also: >-
       Dials fail with `host for terminator address … not found`. The router retries after `remove terminator failed`
       or `unable to queue`. Otherwise, delete what remains with `ziti fabric validate terminators --fix-invalid`.
@@ -241,9 +259,10 @@ signatures:
       - cause: The hosting application is hung.
         check: read its log.
     steps:
-      - case: the router runs 2.0.0
-        repair: Upgrade the router. Or rebuild the hosting application with Go SDK 1.5.4 or later.
+      - case: the application uses a Go SDK before 1.5.4
+        repair: Upgrade the router to 2.0.1 or later, or rebuild the hosting application with Go SDK 1.5.4 or later.
         warning: upgrading restarts the process and drops its connections.
+        versions: <2.0.1
       - case: otherwise
         repair: Restart the hosting application so that it binds again.
         warning: restarting drops the application's connections.
@@ -257,6 +276,7 @@ signatures:
 
   - id: host-lost-bind-access
     title: Hosting identity lost bind access to a service
+    resolved-headline: Hosting identity had no bind access to {services|a service} for {duration}
     category: circuits
     severity: warning
     program: router
@@ -268,6 +288,7 @@ signatures:
     capture: [serviceId, serviceName, terminatorId, identityId, connId, error]
     harmless-note: This is expected if an administrator just revoked the access.
     meaning: The router closed the terminator and, in 2.0.1 and later, its active circuits.
+    resolved-meaning: The router closed the terminator, so the identity received no dials until it could bind again.
     causes:
       - cause: The Bind policy was changed or deleted.
         check: run `ziti edge policy-advisor identities` with the hosting identity and the logged service.
@@ -286,9 +307,13 @@ signatures:
             --service-roles @{serviceId} --identity-roles @{identityId}
         warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
         risky: true
-      - case: '`error` names a posture check'
-        check: Look it up and bring the hosting device into compliance.
+      - case: Bind is Y
+        check: Look up the policy's posture checks, and bring the hosting device into compliance.
         command: ziti edge list posture-checks 'true limit none'
+        expect: each check's requirement, such as a process or an operating system version.
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service on this router within 3 minutes.
     see-also: The hosting application's listener closes with `bind access lost`.
 
   - id: host-token-refused
@@ -324,6 +349,9 @@ signatures:
       - repair: Restart the hosting application.
         run-on: the hosting tunneler's host
         warning: restarting drops the application's connections.
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service on this router within 3 minutes.
       - prevent: If the error recurs, upgrade the application.
         run-on: the hosting tunneler's host
         for: not channel-without-session
@@ -354,8 +382,13 @@ signatures:
       - cause: The hosting application disconnected, so the router removed the new terminator.
         if: {text: [edge channel closed while]}
     steps:
-      - repair: Troubleshoot the controller's reason, shown in the `error` field.
+      - repair: Diagnose the controller's log, which has the reason, and follow that answer.
+        command: '@log-recent ziti-controller 1h | zlog'
+        run-on: the controller's host
         for: error-unknown
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for the service on this router within 3 minutes.
       - prevent: Upgrade the controller to match the routers' version.
         run-on: the controller's host
         warning: >-
@@ -391,17 +424,21 @@ signatures:
         confirmed-by: [timeout waiting for response]
       - {id: stopping-attempts, if: {text: [stopping attempts]}}
       - {id: no-response, if: {text: [timeout waiting for response]}}
+      - {id: not-a-tunneler, if: {text: [tunneling not enabled]}}
     steps:
-      - investigate: Look for a rejected request, which the router may see only as this timeout.
-        command: "@log ziti-controller | grep 'operation failed' | tail"
+      - repair: 'If the router should run a tunneler, enable it. Otherwise, remove its `binding: tunnel` listener.'
+        command: ziti edge update edge-router {routerId,node.routerId|the router ID} --tunneler-enabled=true
+        for: not-a-tunneler
+      - repair: Diagnose the controller's log for a rejected request, which the router may see only as a timeout.
+        command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
-        for: no-response
-      - repair: Fix the problem shown in the `error` field.
+        for: [not not-a-tunneler, any]
       - repair: If the router should still host the service, restart it. It stops retrying after 15 minutes of failures.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
         for: stopping-attempts
+      - confirm: Confirm the fix by connecting to {service|a service that this router hosts or intercepts}.
 
   - id: terminator-change-not-stored
     title: Router could not update a terminator's cost or health
@@ -436,6 +473,8 @@ signatures:
     steps:
       - check: Check the current cost and precedence of the service's terminators.
         command: ziti edge list service terminators {.service}
-      - check: If they are stale, check that the controller is running; the application's next update corrects them.
-        command: '@status ziti-controller'
-        run-on: the controller's host
+        expect: the values that the application last set. A healthy host should not have the precedence `failed`.
+      - repair: >-
+          If they are stale, restore the router's control channel. The application's next update then corrects them.
+        command: zlog rules show recipe-reach-controller
+      - confirm: List the terminators again, and confirm that their cost and precedence are current.
