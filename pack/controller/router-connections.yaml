@@ -73,6 +73,7 @@ signatures:
 
   - id: router-fp-mismatch
     title: Router certificate fingerprint mismatch
+    resolved-headline: Controller rejected {peers|a router} because of a certificate fingerprint mismatch
     category: routers
     severity: error
     states-cause: true
@@ -91,6 +92,7 @@ signatures:
     meaning: >-
       The router presented a certificate that the controller does not have on record, and was rejected. `fp` is the
       expected fingerprint and `givenFp` (`givenFps` in older versions) is the presented one.
+    resolved-meaning: The router presented a certificate that the controller did not have on record.
     causes:
       - cause: >-
           The router reverted to a certificate from before its last renewal, through a restored backup or a container
@@ -142,6 +144,7 @@ signatures:
 
   - id: router-enroll-incomplete
     title: Router enrollment is incomplete
+    resolved-headline: Controller rejected {peers|a router} until its enrollment was completed
     category: routers
     severity: error
     states-cause: true
@@ -165,23 +168,13 @@ signatures:
           time.
         confirmed-by: [router enrollment incomplete]
     steps:
-      - repair: Back up the router's directory, including its certificates and key.
-        command: '@back-up-router'
-        run-on: the router's host
-      - repair: If the enrollment JWT is lost or expired, create a new one.
+      - repair: Issue a new enrollment token. If you still have an unexpired one, save it as router.jwt instead.
         command: ziti edge re-enroll edge-router {router,routerId|the router ID} -o router.jwt
         warning: a wrong ID locks out a working router.
         risky: true
         for: any
-      - repair: Enroll the router with the JWT.
-        command: '@enroll-router {.jwt|the absolute path of the JWT}'
-        run-on: the router's host
-        warning: >-
-          this overwrites its certificates. In another working directory, it may spend the token on misplaced files.
-      - repair: Restore ownership and restart the router.
-        command: '@restore-owner ziti-router && @restart ziti-router'
-        run-on: the router's host
-        warning: restarting drops all connections through this router.
+      - recipe: recipe-use-router-token
+        with: {router: '{router}'}
     see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
@@ -205,11 +198,14 @@ signatures:
       The router is enrolled but marked as disabled, so the controller rejects it. All versions misspell the second
       message as `disabld`.
     steps:
-      - investigate: Find out who disabled the router and why.
+      - investigate: Ask the other administrators why the router was disabled. The log does not record who did it.
       - repair: If the router should be in service, enable it.
         command: ziti fabric update router {.router} --disabled=false
         warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
         risky: true
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -377,14 +373,16 @@ signatures:
       circuitId: [circuitId, {field: text, regex: 'creating circuit \[c/([^\]]+)\]'}]
     harmless-note: This is expected while the backend server or its hosting tunneler restarts, provided later dials succeed.
     meaning: The controller could not route the circuit to a terminator, so the client's dial failed.
+    resolved-meaning: The controller could not route circuits to a terminator, so those dials failed.
     causes:
       - cause: The hosting application failed the dial, for the reason in the innermost error.
         check: find `route attempt for circuit failed` with the same `circuitId`.
       - cause: A router is not responding.
         confirmed-by: [timeout creating routes]
     steps:
-      - investigate: Find the circuit's failed attempts and address the error in the innermost parentheses.
+      - investigate: Find the circuit's failed attempts.
         command: '@log-recent ziti-controller 1h | grep -wF {circuitId}'
+        expect: the reason in the innermost parentheses. Pipe these lines into zlog for the repair.
         run-on: the controller's host
     see-also: >-
       The initiating router (`failed to dial fabric`) and the client log the same error chain: `exceeded maximum …

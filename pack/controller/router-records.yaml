@@ -33,6 +33,7 @@ signatures:
         command: '@cluster list'
         expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
 
   - id: service-config-type-missing
     title: Config type name not found for a service
@@ -88,6 +89,7 @@ signatures:
     produces: [trust, control, link, edge, bind, dial]
     harmless-note: This is expected if the deletion was intentional.
     meaning: The controller disconnected the router, dropping its clients, links and hosted services.
+    resolved-meaning: The controller disconnected the router, which dropped its clients, links and hosted services.
     causes:
       - cause: An administrator or a script deleted the router.
         check: run `ziti fabric stream events --entity-change` to see who makes future changes.
@@ -122,12 +124,13 @@ signatures:
     headline: '{subject} was disabled'
     produces: [trust, control, link, edge, bind, dial]
     harmless-note: This is expected if the change was intentional.
-    meaning: The router's `disabled` flag was set, so the controller disconnected it.
+    meaning: The controller disconnected the router, dropping its clients, links and hosted services.
+    resolved-meaning: The controller disconnected the router, which dropped its clients, links and hosted services.
     causes:
       - cause: An administrator disabled the router.
         check: run `ziti edge list edge-routers 'id="<id>"' -j`.
     steps:
-      - investigate: Find out who disabled the router and why.
+      - investigate: Ask the other administrators why the router was disabled. The log does not record who did it.
       - repair: If the change was a mistake, enable the router. It reconnects automatically.
         command: ziti fabric update router {routerId} --disabled=false
         risky: true
@@ -153,10 +156,9 @@ signatures:
           ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none';
           ziti edge list identities 'type="Router" limit none'
         expect: an ID that only the first list has.
-      - check: Check for another identity with the router's name, and rename it if there is one.
-        command: ziti edge list identities 'name="{.routername|the router name}"'
-        expect: no row.
-      - repair: Disable and re-enable the router's tunneler to recreate the identity.
+      - repair: >-
+          Disable and re-enable the router's tunneler to recreate the identity. If another identity has the router's
+          name, rename that identity first.
         command: ziti edge update edge-router {.routername|the router name} --tunneler-enabled=false && ziti edge update edge-router {.routername|the router name} --tunneler-enabled=true
         warning: on a router that has its identity, this deletes the identity's attributes and policy references.
         risky: true
@@ -167,6 +169,9 @@ signatures:
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
         for: any
+      - confirm: Confirm that the router has its identity.
+        command: ziti edge list identities 'type="Router" limit none'
+        expect: a row with the router's ID and role attributes.
     see-also: The message does not identify the router.
 
   - id: controller-record-not-updated
@@ -223,25 +228,30 @@ signatures:
         run-on: the controller's host
       - repair: If the versions differ, finish the upgrade. The cluster is read-only until then.
         for: not apply-timed-out
-      - repair: If this controller's disk or its connection to the leader is slow, relieve it.
+      - repair: >-
+          Find out what slows the cluster, usually a disk or the network. Put every controller's log in logs/, and
+          follow that answer.
+        command: zlog logs/
         for: apply-timed-out
       - repair: >-
           Reissue one of the two controllers' server certificates with a unique common name (`--server-name`), keeping
           the same CA, SANs and SPIFFE ID.
+        command: zlog rules show recipe-controller-certificate
         run-on: one of the two hosts
         warning: >-
           back up the old certificate and key. This needs a restart: restart one controller at a time, and only while
           there is a leader, to preserve quorum.
         for: name-must-unique
-      - repair: If a controller's certificate was renewed, restart that controller so that its peers learn the new one.
+      - repair: Restart the controller, so that its peers learn the new certificate.
         command: '@restart ziti-controller'
-        run-on: the host of that controller
+        run-on: any controller whose certificate was renewed while it ran
         warning: >-
           restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
           connections until it is back.
         impact: stop
         member: '{.another}'
         for: not apply-timed-out
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
     see-also: >-
       `ziti fabric list controllers` (1.4 and later) and `GET /edge/client/v1/controllers` show the list. A
       certificate renewed at runtime does not reach peers until a restart (open bug openziti/ziti#4116).

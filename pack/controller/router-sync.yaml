@@ -25,11 +25,13 @@ signatures:
       - cause: The network is slow or the router is overloaded.
         check: '`queuing again` repeats for the same `routerName`.'
     steps:
-      - check: Check that the router is online and that its `syncStatus` is `SYNC_DONE`.
+      - check: Check whether the router has completed a later exchange.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
-      - check: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
-        command: '@log-recent ziti-router 1h'
+        expect: '`syncStatus` SYNC_DONE, in which case nothing needs repair.'
+      - repair: If it has not, diagnose the router's log, and follow that answer.
+        command: '@log-recent ziti-router 1h | zlog'
         run-on: the router's host
+      - confirm: Repeat the first command, and confirm that `syncStatus` is SYNC_DONE.
     see-also: The router logs `{quote:server-hello}` once it has connected.
 
   - id: router-answer-dropped
@@ -57,7 +59,10 @@ signatures:
         cause: The controller could not read the router's record from its database.
         if: {text: [could not determine edge-router membership]}
     steps:
-      - repair: Fix the database problem reported in `error`. The router subscribes again automatically.
+      - check: Check the disk that holds the controller's database.
+        command: df -h
+        expect: free space. Otherwise, make room, without deleting anything in the controller's data directory.
+        run-on: the controller's host
         for: record-unreadable
       - check: Compare the router's edge status with its fabric status.
         command: ziti edge list edge-routers 'id="{routerId}"'; ziti fabric list routers 'id="{routerId}"'
@@ -69,6 +74,7 @@ signatures:
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
         for: not record-unreadable
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
     see-also: The open bug openziti/ziti#844 describes this state after a dropped connection.
 
   - id: router-greeting-crashed
@@ -91,12 +97,13 @@ signatures:
       - cause: A controller bug was triggered, often by one router's data or version.
         check: read the runtime error and stack trace in the message.
     steps:
-      - investigate: Save the error and stack trace for a bug report.
-        run-on: the controller's host
       - repair: Restart the router at a quiet time to force a full sync.
         command: '@restart ziti-router'
         run-on: the router's host
         warning: this drops connections through the router, and its hosted services are down until it is back.
+      - confirm: Confirm that the router has synchronized with the controller.
+        command: ziti edge list edge-routers 'limit none' -j
+        expect: '`isOnline` true and `syncStatus` SYNC_DONE for the router.'
       - prevent: If the panic recurs, report it with the stack trace and both the router and controller versions.
 
   - id: router-rules-not-sent
@@ -127,8 +134,9 @@ signatures:
     steps:
       - check: Find the `routerId` in the `exiting synchronization` message that follows.
         for: no-router-logged
-      - check: Validate the router data model. If no differences are listed, no action is needed.
+      - check: Validate the router data model.
         command: ziti fabric validate router-data-model 'id="{routerId}"'
+        expect: '"0 errors found" if the router has caught up.'
         warning: this can crash a router that runs 1.3.0 to 2.0.0 (`defect-ziti-4058`).
         versions: '>=1.1.8'
       - repair: If only the router differs, resync it from the controller.
@@ -137,8 +145,15 @@ signatures:
           do not run this if a controller is also listed; the router would copy its incorrect state. See
           `change-not-passed-to-routers`.
         versions: '>=1.3'
-      - check: If the message keeps recurring, check the router's connection to the controller.
+      - repair: If the errors continue, restart the router, so that it synchronizes again.
+        command: '@restart ziti-router'
         run-on: the router's host
+        warning: restarting drops all connections through this router.
+        versions: <1.3
+      - check: If the message keeps recurring, diagnose the router's log for a failing control channel.
+        command: '@log-recent ziti-router 1h | zlog'
+        run-on: the router's host
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
 
   - id: router-session-list-not-sent
     aliases: [session-to-proto]
@@ -170,10 +185,12 @@ signatures:
     steps:
       - check: Check that the router is online. It resyncs API sessions when it reconnects.
         command: ziti edge list edge-routers 'id="{routerId}"'
-        expect: true in the ONLINE column.
+        expect: true in the ONLINE column. Otherwise, run zlog on the router's log.
         for: not all-routers
-      - repair: If an online router rejects a client, re-authenticate that client.
-        run-on: the device
+      - repair: If an online router rejects a client, restart that client so that it re-authenticates.
+      - confirm: Confirm that the router has synchronized with the controller.
+        command: ziti edge list edge-routers 'limit none' -j
+        expect: '`isOnline` true and `syncStatus` SYNC_DONE for the router.'
 
   - id: change-not-passed-to-routers
     title: Committed change is missing from the router data model
@@ -212,6 +229,10 @@ signatures:
         impact: stop
       - check: Once the controller is correct, validate the routers and resync those that differ.
         command: zlog rules show router-rules-not-sent
+        warning: >-
+          validating can crash a router that runs 1.3.0 to 2.0.0, and an older one needs a restart, which drops its
+          connections.
+      - confirm: Repeat the validation, and confirm that it ends with "0 errors found".
 
   - id: router-data-not-built
     title: Controller cannot build the router data model
@@ -285,9 +306,11 @@ signatures:
         for: [just-began, not unenrolled]
       - check: If failures continue, look up the router's registered fingerprint.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
+        expect: a `fingerprint` value.
         for: not unenrolled
       - check: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
+        expect: the same value for the file in `identity.cert`.
         run-on: that router's host
         for: not unenrolled
       - repair: >-
@@ -302,6 +325,9 @@ signatures:
         for: unenrolled
       - repair: If it is listed, see `zlog rules show router-enroll-incomplete`. Otherwise, find out who runs it.
         for: unenrolled
+      - confirm: Confirm that the link comes up. The next dial can take five minutes.
+        command: ziti fabric list links 'true limit none'
+        expect: a row with both routers and the status up.
     see-also: >-
       The router logs `unable to verify link`, and dials with no other path fail with `can't route from A -> B`.
 
@@ -357,13 +383,24 @@ signatures:
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
         expect: the date by which the new certificate must be in use.
         run-on: the router's host
-      - repair: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
+      - check: In a cluster, check that the controllers can store the new certificate.
         command: '@cluster list'
+        expect: one leader, and one version. Otherwise, start the disconnected voters, or finish the upgrade.
         run-on: the controller's host
         for: not bad-request
+      - repair: >-
+          If the error is about signing, restore the certificate and key in `edge.enrollment.signingCert`, and restart
+          the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
+        for: [error-logged, not not-found-by]
       - repair: If the message recurs, report it with the router and controller versions.
         for: not error-logged
-      - repair: Wait for `{quote:router-renewed}`. The router retries only in the certificate's last week.
+      - confirm: Wait for `{quote:router-renewed}`. The router retries only in the certificate's last week.
+        command: '@log-follow ziti-router'
         run-on: the router's host
         warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
     see-also: The router logs `could not extend enrollment` or `error during enrollment extension…`.
@@ -387,12 +424,16 @@ signatures:
     steps:
       - investigate: Check whether a router has been rejected since.
         command: "@log-recent ziti-controller 1h | grep 'incorrect fingerprint'"
+        expect: no output, or a line with the ID of the rejected router.
         run-on: the controller's host
       - repair: >-
-          If so, re-enroll that router as described in `zlog rules show router-fp-mismatch`. Otherwise, the router
+          If so, re-enroll that router as described in `zlog rules show recipe-enrol-router`. Otherwise, the router
           retries the renewal automatically.
         warning: re-enrolling invalidates the router's certificates, so confirm that you have the right router.
         risky: true
+      - confirm: Confirm that the router is online.
+        command: ziti fabric list routers 'limit none'
+        expect: true in its ONLINE column.
     samples:
       match: ['{"level":"error","msg":"could not send enrollment verification response, channel error: channel closed","time":"2026-04-02T08:00:00.000Z"}']
 
@@ -420,13 +461,17 @@ signatures:
         cause: The controller could not read the peer's record from its database.
         if: {text: [failed to check if router exists]}
     steps:
-      - repair: Fix the database problem reported in `error`.
+      - check: Check the disk that holds the controller's database.
+        command: df -h
+        expect: free space. Otherwise, make room, without deleting anything in the controller's data directory.
+        run-on: the controller's host
         for: record-unreadable
       - repair: Wait a minute for the controller to retry.
         for: [just-began, not record-unreadable]
       - check: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
-        expect: true in the ONLINE column.
+        expect: true in the ONLINE column. Otherwise, run zlog on the router's log.
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
     see-also: Dials that have no other path fail with `can't route from A -> B`.
 
   - id: router-order-failed
@@ -446,10 +491,11 @@ signatures:
       - cause: The cluster has no leader or is read-only.
         confirmed-by: [no leader, readonly state]
     steps:
-      - repair: Fix the problem in the `error` field. In a cluster, writes need a leader and matching versions.
+      - repair: Restore the controller's ability to write. In a cluster, that needs a leader and matching versions.
         recipe: inner-error
       - repair: Once writes succeed again, rerun any quiesce, dequiesce or decommission command that failed.
         for: any
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
 
   - id: client-activity-not-recorded
     title: Controller failed to record API session activity
@@ -475,9 +521,11 @@ signatures:
       - cause: The database is closed, as during a snapshot install, or is failing.
         check: read `error` and the controller's other errors.
     steps:
-      - investigate: Find the first database error in the log, and fix its cause.
-        command: '@log-recent ziti-controller 1h'
+      - check: Check the disk that holds the controller's database.
+        command: df -h
+        expect: free space. Otherwise, make room, without deleting anything in the controller's data directory.
         run-on: the controller's host
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
 
   - id: old-router-tunneler-gets-no-services
     title: Controller failed to list services for a router's tunneler
@@ -502,9 +550,11 @@ signatures:
       The controller hit an error on a service list request from the tunneler in a 1.x router. Unless the error
       concerns only the `last update time`, the tunneler gets no response and keeps using its previous list.
     causes:
-      - cause: Tunneling is not enabled for the router.
+      - id: not-a-tunneler
+        cause: Tunneling is not enabled for the router.
         if: {text: [tunneling not enabled]}
-      - cause: A service has a malformed config.
+      - id: malformed-config
+        cause: A service has a malformed config.
         check: the `service` field identifies it.
         if: {text: [failed to parse config data]}
       - cause: The request was too long, so the controller closed the control channel.
@@ -512,12 +562,23 @@ signatures:
       - id: no-error-logged
         if: {text: [failed to marshal services list, failed to send services list, request too long]}
     steps:
-      - repair: Fix the cause shown in `error`.
-        for: not no-error-logged
-      - check: If the message names a service, inspect its configs.
+      - repair: 'If the router should run a tunneler, enable it. Otherwise, remove its `binding: tunnel` listener.'
+        command: ziti edge update edge-router {router|the router ID} --tunneler-enabled=true
+        for: not-a-tunneler
+      - check: List the service's configs.
         command: ziti edge list service configs {service}
-        for: not no-error-logged
+        expect: their names.
+        for: malformed-config
+      - repair: If one has the value that the error rejects, correct it.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        for: malformed-config
       - check: Check that the router is connected. If it is and the message recurs, report it as an OpenZiti bug.
         command: ziti fabric list routers 'true limit none'
         expect: true in the ONLINE column.
-        for: no-error-logged
+        for: not not-a-tunneler or malformed-config
+      - confirm: After five minutes, confirm that the controller has not logged this error again.
