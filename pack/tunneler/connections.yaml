@@ -13,6 +13,7 @@ signatures:
     capture: [service, src, error]
     retried: {subject: [service]}
     meaning: An intercepted connection could not reach {service|its service}.
+    resolved-meaning: Intercepted connections could not reach {service|their service}.
     causes:
       - id: context-deadline-exceeded
         cause: >-
@@ -63,13 +64,17 @@ signatures:
           Find the backend error in the hosting application's log, and start the server or correct the host config.
         for: rejected-by-application
       - repair: Start one of the identity's edge routers, or make its advertised address reachable from this host.
+        command: ziti edge list identity edge-routers {.identity}
+        expect: the routers that it may use, and whether each is online.
         for: no-edge-routers
-      - repair: If the identity should have access, add it to a Dial policy for the service.
-        warning: >-
-          on an AllOf policy, adding a role narrows it and revokes access for others. Create another policy instead.
+      - repair: If the identity should have access, create a Dial policy for it.
+        command: |-
+          ziti edge create service-policy {.policy|a name for the policy} Dial \
+            --identity-roles @{.identity} --service-roles @{service}
+        warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
         for: service-not-found
         risky: true
-      - repair: Start the controller, or restore the router's connection to it.
+      - recipe: recipe-reach-controller
         for: no-controller-available
       - check: Check that the service has terminators, and that their hosts respond.
         command: ziti edge list terminators 'service.name="{service}"'
@@ -123,7 +128,7 @@ signatures:
         for: original-destination
       - check: Check whether a process has bound the service's port on all addresses.
         command: '@show-port {listen-port}'
-        expect: no row with `0.0.0.0` or `*` as its local address, unless a process has.
+        expect: a row with `0.0.0.0` or `*` as its local address, which names the conflicting process.
         run-on: the tunneler's host
         for: port-in-use
       - repair: If so, bind that process to a specific address.
@@ -134,9 +139,13 @@ signatures:
           If the load needs more descriptors than `LimitNOFILE` allows (65535 in the router package), raise it and
           restart the tunneler. Otherwise, look for a leak.
         command: 'sudo systemctl edit ziti-router && @restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        write: |
+          [Service]
+          LimitNOFILE=<higher-limit>
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: too-many-open
+      - confirm: Send the UDP traffic again, and confirm that the tunneler does not log this error.
 
   - id: tunnel-udp-packets-dropped
     title: 'Tunneler dropped UDP packets: read buffer full'
@@ -149,16 +158,19 @@ signatures:
     capture: [udpConnId]
     harmless-note: A few drops are expected at the start of a flow.
     retried: {noise: 20}
-    meaning: More than 16 packets were queued for one flow. `udpConnId` is the sender's address.
+    meaning: >-
+      More than 16 packets from {udpConnId|one sender} were waiting to enter the overlay, so the tunneler discarded the
+      rest.
     causes:
       - cause: A burst arrived before the dial completed.
         check: the drops occur only at the start of the flow.
       - cause: The dial got no response, or the application sends faster than the network can carry.
         check: look for `tunnel failed` with the same address in `src`.
     steps:
-      - check: If the drops persist, look for `tunnel failed` with the sender's address in `src`, and fix that error.
+      - check: Look for failed dials with the sender's address in `src`.
         command: "@log ziti-router | grep 'tunnel failed'"
-        run-on: the tunneler's host (paths are for a packaged router)
+        expect: lines to pipe into zlog for the repair. Without any, lower the application's sending rate.
+        run-on: the tunneler's host
       - confirm: Send the UDP traffic again, and confirm that the drops have stopped.
 
   - id: tunnel-dns-upstream-no-answer
@@ -183,11 +195,15 @@ signatures:
         expect: an answer. A timeout means that the server is down, or that queries are looping.
         run-on: the tunneler's host
       - repair: >-
-          Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
-          host, then restart the tunneler.
+          If it does not answer, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not
+          forward to this host, then restart the tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+      - confirm: Confirm that the tunneler resolves other names. Its default address is 127.0.0.1.
+        command: dig @127.0.0.1 example.com
+        expect: an answer.
+        run-on: the tunneler's host
 
   - id: tunnel-wildcard-shared
     title: Two services intercept the same wildcard domain
@@ -210,20 +226,22 @@ signatures:
         command: ziti edge list config-type configs intercept.v1 'limit none' -j
         expect: >-
           two configs with that domain in `addresses`. `ziti edge list config services <config>` lists their services.
-      - repair: Export the config that you will change.
-        command: ziti edge show config {.config|the config name} > config.json
       - repair: >-
-          Edit and apply the file. Assign the wildcard to one service that covers all required ports, or use exact
-          hostnames.
-        command: ziti edge update config {.config|the config name} -f config.json
+          Edit one config. Assign the wildcard to one service that covers all required ports, or use exact hostnames.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: >-
           the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config, so
-          back it up first with `ziti edge show config <config> > <config>.json`.
+          keep a copy of the original.
       - repair: Restart every tunneler that logged this message to register the wildcard again.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
+      - confirm: Confirm the fix by connecting to both services through this tunneler.
 
   - id: tunnel-service-withdrawn
     title: Tunneler stopped handling a service
@@ -255,7 +273,7 @@ signatures:
     steps:
       - check: If the service is not re-added, check the identity's access to it.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: OKAY, with Y for Dial or Bind. Otherwise, a policy or role attribute has changed.
+        expect: OKAY, with Y for Dial or Bind. Otherwise, pipe this output into zlog for the policy to restore.
       - confirm: If the identity should have access, confirm that the service works through this tunneler again.
 
   - id: service-settings-not-readable
@@ -282,8 +300,14 @@ signatures:
     steps:
       - check: Inspect the field named in the message.
         command: ziti edge list service configs {service,service-name} -j
+        expect: the config's name, and the value that the error rejects.
         for: bad-value
       - repair: Correct the value in the config.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
         for: bad-value
       - confirm: Confirm that the service works through this tunneler.
@@ -328,7 +352,7 @@ signatures:
           If other services on the same IP address stopped working, restart the tunneler. In 0.33 and later, removing
           one service also removes a shared address.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-firewall-not-cleaned
@@ -359,7 +383,7 @@ signatures:
       - case: one is running
         repair: Restart it to restore its rules.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
       - case: none is running and you need the intercepted addresses back
         check: List the leftover rules and addresses.
@@ -368,7 +392,7 @@ signatures:
       - case: none is running and you need the intercepted addresses back
         repair: Start and stop the tunneler once more, which usually removes them.
         command: '@start ziti-router && sleep 20 && @stop ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: >-
           the router rejoins the network while it runs, and stopping it drops any connections that it has picked up.
 
@@ -407,9 +431,11 @@ signatures:
       - case: otherwise
         repair: Restart the tunneler once the controller is reachable.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: not unclosed
+      - confirm: >-
+          Connect to the service, and confirm that the intended server responds and sees the intended source address.
     see-also: >-
       Without `dialOptions.identity`, dials fail with `has no terminators for instanceId` if every host binds with a
       name.

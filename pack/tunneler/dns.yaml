@@ -46,7 +46,7 @@ signatures:
       - check: Check the tunneler's `mode`.
         command: '@read-config ziti-router | grep -A 4 "binding: *tunnel"'
         expect: '`tproxy`, which is also the default. With `host` or `proxy`, no action is needed.'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
       - repair: Correct the setting that the error names. `resolver` takes `udp://<address>:<port>` or `file://<path>`.
         run-on: the tunneler's host
         for: invalid-resolver-configuration
@@ -73,7 +73,7 @@ signatures:
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: permission-denied
         risky: true
       - case: the resolver's address cannot be used
@@ -85,9 +85,13 @@ signatures:
         for: not invalid-resolver-configuration or address-already-in
       - repair: Restart the router, which does not retry automatically.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
+      - confirm: Confirm that a service's hostname resolves.
+        command: '@resolve {.service-hostname|the hostname of a service}'
+        expect: an address in the tunneler's range, which is 100.64.0.0/10 by default.
+        run-on: the tunneler's host
     see-also: >-
       The router then repeatedly logs `dummy resolver does not store hostname/ip mappings`. An empty `resolver` in
       `tproxy` mode crashes the process at the first intercepted name or connection. `ziti tunnel` exits instead of
@@ -126,13 +130,13 @@ signatures:
     steps:
       - investigate: Find the resolver's startup error.
         command: "@log ziti-router | grep 'failed to start DNS resolver'"
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
       - repair: Fix that error, which is usually a conflict on port 53.
         command: '@show-port 53'
         run-on: the tunneler's host
       - repair: Restart the router.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
 
@@ -149,7 +153,9 @@ signatures:
       1.4.0, which ran this Linux-only test.
     harmless:
       - {after: [router-side-not-on-linux]}
-    meaning: The tunneler's DNS self-test failed, so local applications cannot resolve service hostnames.
+    meaning: >-
+      The tunneler could not resolve its own test name, ziti-tunnel.resolver.test, so local applications cannot resolve
+      service hostnames either.
     causes:
       - cause: The tunneler is not the host's first DNS server.
         check: run `resolvectl status` and `cat /etc/resolv.conf`.
@@ -190,9 +196,9 @@ signatures:
           nameserver 127.0.0.1
           nameserver <usual-server>
         warning: keep your usual server second, or other names stop resolving on the whole host. Back up the file first.
-      - confirm: Confirm that the test name resolves.
-        command: '@resolve ziti-tunnel.resolver.test'
-        expect: 19.65.28.94, without another restart of the tunneler.
+      - confirm: Confirm that a service's hostname resolves, inside the container if there is one.
+        command: '@resolve {.service-hostname|the hostname of a service}'
+        expect: an address in the tunneler's range, which is 100.64.0.0/10 by default.
         run-on: the tunneler's host
     see-also: >-
       In 0.32 and earlier, routers wrap this error in `failed to start DNS resolver`, even though the resolver did
@@ -224,16 +230,20 @@ signatures:
           Make the file writable by the tunneler's user only, and add it to `ReadWritePaths=` under `[Service]`. In a
           container, mount it read-write.
         command: sudo systemctl edit ziti-router
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: read-only-file
       - repair: Create the file, or correct its path in `resolver`.
         run-on: the tunneler's host
         for: no-file
       - repair: Restart the tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
+      - confirm: Confirm that a service's hostname resolves.
+        command: '@resolve {.service-hostname|the hostname of a service}'
+        expect: an address in the tunneler's range, which is 100.64.0.0/10 by default.
+        run-on: the tunneler's host
     samples:
       match:
         - '{"error":"open /etc/hosts: permission denied","level":"error","msg":"failed to add host/ip mapping to resolver: wiki.ziti -> 100.64.0.2"}'
@@ -274,7 +284,7 @@ signatures:
         run-on: the tunneler's host
       - repair: Start the tunneler.
         command: '@start ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: any
     see-also: >-
       In 1.6.17 and earlier and in 2.0.0 to 2.0.1, `ziti tunnel` ignores this option when configuring the loopback
@@ -302,7 +312,7 @@ signatures:
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to an unused
           range, then restart the tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. Update
           any firewall rules that refer to the old range.

@@ -64,24 +64,35 @@ signatures:
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: the addresses then become local, so this host can no longer reach real machines that have them.
         for: operation-not-permitted
         risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: operation-not-permitted
+      - check: Inspect `allowedSourceAddresses` in the service's host config.
+        command: ziti edge list service configs {.service} -j
+        expect: the config's name, and only IP addresses or CIDRs in that list.
+        for: not other-os or operation-not-permitted
       - repair: >-
           Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
-        command: ziti edge list service configs {.service} -j
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
         for: not other-os
       - repair: Host the service on Linux, or remove `allowedSourceAddresses` from `host.v1`.
         warning: >-
           if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
         for: other-os
+      - confirm: Confirm that the service is hosted.
+        command: ziti edge list service terminators {.service,serviceId|the service}
+        expect: a terminator for this host within 3 minutes.
     see-also: >-
       In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
       Use `ziti edge list service terminators SERVICE` to see whether it is hosted.
@@ -148,11 +159,15 @@ signatures:
     steps:
       - check: Inspect `forwardAddressTranslations` in the service's `host.v1` config.
         command: ziti edge list service configs {.service} -j
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Correct the rule and apply the file; the tunneler picks up the change automatically.
-        command: ziti edge update config {.config|the config name} -f config.json
+        expect: the config's name, and the same IP version in each rule's `from` and `to`.
+      - repair: If a rule is wrong, correct it; the tunneler picks up the change automatically.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Connect to the service from a client, and confirm that the intended server responds.
     see-also: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
 
   - id: tunnel-host-identity-unknown
@@ -239,17 +254,22 @@ signatures:
     steps:
       - check: Inspect `portChecks` and `httpChecks` in the service's host config.
         command: ziti edge list service configs '{service}' -j
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Correct the check and apply the file; the tunneler picks up the change automatically.
-        command: ziti edge update config {.config|the config name} -f config.json
+        expect: the config's name, and the value that the error rejects.
+      - repair: If a check has that value, correct it; the tunneler picks up the change automatically.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Confirm that the tunneler hosts the service again without logging this error.
     see-also: >-
       The tunneler also removes any `allowedSourceAddresses`, so connections that use the client's source address
       fail.
 
   - id: tunnel-health-check-failed
     title: Backend server failed its health check
+    resolved-headline: Backend server of {services|a service} failed its health check for {duration}
     category: tunnel
     severity: warning
     program: tunnel
@@ -265,6 +285,7 @@ signatures:
     meaning: >-
       Depending on the host config, the tunneler marks its terminator as failed or raises its cost, so that other
       terminators are preferred.
+    resolved-meaning: Depending on the host config, dials preferred other terminators until the check passed again.
     causes:
       - cause: The backend server is down or slow.
         check: the error is connection refused, no route to host or a timeout.
@@ -280,8 +301,18 @@ signatures:
         repair: Start the backend server, or restore connectivity to it.
         for: [connect-fails, server-down]
       - case: the backend is healthy
-        repair: Correct the health check in the service's host config.
+        check: Compare `portChecks` and `httpChecks` in the service's host config with the server.
         command: ziti edge list service configs {.service,service-name} -j
+        expect: the config's name, and the server's address and response in each check.
+      - case: the backend is healthy
+        repair: Correct the health check.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: After the next health check, confirm that the tunneler no longer logs `health check failed`.
     see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
   - id: tunnel-health-not-reported
@@ -307,12 +338,14 @@ signatures:
       - cause: Health check results arrived faster than the tunneler could process them.
         if: {text: [result dropped]}
     steps:
-      - repair: Wait a few minutes for the next health check, then review the terminator's cost and precedence.
+      - check: Review the terminator's cost and precedence after the next health check.
         command: ziti edge list service terminators '{service}'
+        expect: a raised cost or the precedence `failed` only if the backend is down.
       - repair: If they are still wrong, restart the hosting tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+      - confirm: List the terminators again, and confirm that they reflect the backend's health.
 
   - id: tunnel-host-allowed-address-invalid
     title: Host config has an invalid wildcard in allowedAddresses
@@ -330,11 +363,13 @@ signatures:
     steps:
       - check: Inspect `allowedAddresses` in the service's host config.
         command: ziti edge list service configs {.service} -j
+        expect: the config's name, and an entry such as `*example.com`, which should be `*.example.com`.
       - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
       - repair: Correct the entry and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Confirm the fix by connecting from a client to a name that the entry covers.
     see-also: Other invalid entries, such as 10.0.0.0/33, are silently treated as hostnames.
 
   - id: tunnel-hosted-server-dial-failed
@@ -382,9 +417,16 @@ signatures:
         for: [not required-but-not or not-in-allowed, connect-fails]
       - repair: If the test fails, start the server, or fix the firewall or DNS.
         for: [not required-but-not or not-in-allowed, connect-fails, server-down]
-      - check: >-
-          Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
+      - check: If the server is not at fault, compare the destination in the error with the service's host config.
         command: ziti edge list service configs '{service}' -j
+        expect: the server's address, port and protocol, either fixed or in the `allowed` lists.
+      - repair: If the config is wrong, correct it.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
     see-also: The client receives the same error after `failed to establish connection with terminator address`.
 
   - id: tunnel-hosted-dial-not-confirmed

@@ -35,8 +35,9 @@ signatures:
           host.
         warning: without CAP_NET_ADMIN, a `tproxy` router fails to start, taking its links and clients down.
         for: can-not-intercept
-      - repair: Fix the error at the end of the message.
+      - repair: If the error names an address, port or protocol, correct it in the service's intercept config.
         recipe: inner-error
+      - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
     see-also: A router's built-in tunneler logs the same message.
 
   - id: tunnel-intercept-rule-missing
@@ -73,7 +74,7 @@ signatures:
         run-on: the tunneler's host
       - repair: Restart the tunneler to recreate the chain and its rules.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
       - confirm: Confirm that the rule exists.
@@ -138,7 +139,7 @@ signatures:
           Set `lanIf` (`--lanIf` for `ziti tunnel tproxy`) to the LAN interface and restart, so that the tunneler
           allows the service addresses.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. A
           mistyped interface prevents startup, so confirm the name with `ip -br link`.
@@ -171,12 +172,12 @@ signatures:
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
         risky: true
       - repair: "To intercept traffic, set `mode: tproxy` in the router's tunnel listener and restart it."
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     see-also: This error is wrapped in `failed to intercept service`.
 
@@ -207,7 +208,8 @@ signatures:
     steps:
       - investigate: Compare the size of the range with the number of hostnames in use.
         command: "@log ziti-router | grep -E 'dns intercept IP range|to resolver'"
-        run-on: the tunneler's host (paths are for a packaged router)
+        expect: the first and last address of the range, then a line for each address in use.
+        run-on: the tunneler's host
         for: not hosts-file
       - repair: If the DNS IP range is full, enlarge `dnsSvcIpRange`.
         run-on: the tunneler's host
@@ -215,11 +217,21 @@ signatures:
         for: not hosts-file
       - repair: If you changed the range, restart the tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: not hosts-file
       - repair: For a `file://` resolver, replace the wildcards in the service's intercept config with hostnames.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
         for: hosts-file
+      - confirm: Confirm that a service's hostname resolves.
+        command: '@resolve {.service-hostname|the hostname of a service}'
+        expect: an address in the tunneler's range, which is 100.64.0.0/10 by default.
+        run-on: the tunneler's host
     see-also: >-
       This error is wrapped in `failed to intercept service`. Wildcard names get an address on their first query; if
       none is left, the query is REFUSED and nothing is logged.
@@ -255,14 +267,14 @@ signatures:
       - check: Check the service's capabilities and file descriptor limit.
         command: systemctl show ziti-router -p AmbientCapabilities -p LimitNOFILE
         expect: '`cap_net_admin`, and a limit of at least 65535.'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: not no-supported-protocols
       - repair: If CAP_NET_ADMIN is missing, grant it.
         command: sudo systemctl edit ziti-router
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: not too-many-open or no-supported-protocols
         risky: true
       - repair: Raise the open file limit.
@@ -270,16 +282,26 @@ signatures:
         write: |
           [Service]
           LimitNOFILE=<higher-limit>
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: too-many-open
       - repair: Restart the tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: [not no-supported-protocols, any]
-      - repair: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
-        command: ziti edge list service configs {serviceId,service} -j
+      - check: Find the name of the service's intercept config.
+        command: ziti edge list service configs {serviceId,service}
+        expect: a config of type intercept.v1.
         for: no-supported-protocols
+      - repair: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        for: no-supported-protocols
+      - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
     see-also: This error is wrapped in `failed to intercept service`.
 
   - id: tunnel-proxy-port-not-opened
@@ -316,6 +338,11 @@ signatures:
         if: {text: [unexpected proxy protocol]}
     steps:
       - repair: Use a port of 1024 or above, or give the process CAP_NET_BIND_SERVICE.
+        command: sudo systemctl edit ziti-router
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
+        run-on: the tunneler's host
         for: permission-denied
         risky: true
       - repair: Set `binding` in the `proxy.v1` config to an IPv4 address or an interface of this host.
@@ -337,9 +364,10 @@ signatures:
       - repair: >-
           Restart the tunneler, unless you changed the service's config. `ziti tunnel proxy` always needs a restart.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: any
+      - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
     see-also: >-
       Routers send this alert to the controllers as an alert event instead of logging it. `failed to intercept
       service` gives the same reason.
@@ -389,12 +417,13 @@ signatures:
         write: |
           [Service]
           LimitNOFILE=<higher-limit>
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: too-many-open
       - recipe: inner-error
         for: not use-closed-network or too-many-open
       - repair: Restart the tunneler, which does not reopen the listener automatically.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: [not use-closed-network, any]
+      - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.

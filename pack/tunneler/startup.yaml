@@ -74,6 +74,7 @@ signatures:
     steps:
       - check: Run `tproxy` mode directly to see why it fails.
         command: ziti tunnel tproxy -i {.file|the identity file}
+        expect: the error that stops it. Pipe that line into zlog for the repair.
         run-on: the tunneler's host, as root
 
   - id: tunnel-may-not-change-network
@@ -91,11 +92,13 @@ signatures:
       - {level: info, msg: failed to initialize iptables handle}
     capture: [error]
     meaning: The process exited because it could not set up interception.
+    resolved-meaning: The process exited at every start until it could set up interception.
     causes:
       - cause: >-
           The process is missing CAP_NET_ADMIN, which the router's Linux package does not grant, even with
           `ZITI_ROUTER_MODE=tproxy`.
         check: run `systemctl show ziti-router -p AmbientCapabilities`.
+        resolved-meaning: It was missing CAP_NET_ADMIN.
         if: {text: ['netlink receive: operation not permitted']}
       - cause: In a container, the process is not root or is missing NET_ADMIN.
         check: run `docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' <container>`.
@@ -112,16 +115,17 @@ signatures:
       - check: Check whether the process is root or has CAP_NET_ADMIN.
         command: systemctl show ziti-router -p User -p AmbientCapabilities
         expect: '`cap_net_admin`, or root as the user.'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: not denied or other-error or other-os
       - repair: >-
-          Fix the logged error: see `tunnel-iptables-unusable`, `tunnel-lan-interface-unknown` or
-          `tunnel-diverter-failed`.
+          Follow `zlog rules show` for the part that the error names: `tunnel-iptables-unusable`,
+          `tunnel-lan-interface-unknown` or `tunnel-diverter-failed`.
         for: other-error
       - repair: To intercept traffic on this host, use ziti-edge-tunnel or Ziti Desktop Edge instead.
         for: other-os
       - case: the router does not need to intercept traffic
         repair: 'Set `mode: host` in its tunnel listener and start it.'
+        command: '@start ziti-router'
         run-on: the tunneler's host
         warning: applications that rely on this router's intercepts will lose access.
         for: any
@@ -136,7 +140,7 @@ signatures:
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         if: {platform: package}
         risky: true
         for: [denied, not other-error or other-os]
@@ -189,9 +193,9 @@ signatures:
       - {id: permission-denied, if: {text: [permission denied, operation not permitted]}}
       - {id: xtables-lock, confirmed-by: [xtables.lock]}
     steps:
-      - check: Check whether iptables is installed, and which variant.
-        command: iptables -V
-        expect: a version, followed by `nf_tables` or `legacy`.
+      - check: Check that iptables can read the mangle table.
+        command: sudo iptables -t mangle -S
+        expect: a list of chains. Otherwise, install the `iptables` package, or load the `iptable_mangle` kernel module.
         run-on: the tunneler's host
       - repair: Install the `iptables` package. Its nft variant works, but nftables alone does not.
         command: sudo apt-get install iptables
@@ -203,7 +207,7 @@ signatures:
         write: |
           [Service]
           AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: permission-denied
         risky: true
       - repair: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
@@ -220,7 +224,7 @@ signatures:
         for: no-mangle-table
       - repair: Start the tunneler. If you ran it from a terminal, repeat that command instead.
         command: '@start ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: any
     see-also: >-
       This error is wrapped in `error starting` (router), `failed to initialize tproxy interceptor` (`ziti tunnel
@@ -244,7 +248,9 @@ signatures:
     steps:
       - check: List the network interfaces.
         command: ip -br link
-        expect: the LAN interface's name in the first column.
+        expect: >-
+          the LAN interface's name in the first column. If `lanIf` already matches, the interface came up too late at
+          boot, so skip the next step.
         run-on: the tunneler's host
       - repair: >-
           Correct `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`. Without it,
@@ -252,7 +258,7 @@ signatures:
         run-on: the tunneler's host
       - repair: Start the tunneler.
         command: '@start ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: any
     see-also: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
 
@@ -279,10 +285,13 @@ signatures:
         command: '{.program|the path of the diverter} -V'
         expect: its version. Otherwise, correct its path or permissions, and restart the tunneler.
         run-on: the tunneler's host
-      - repair: 'To use iptables instead, set `mode: tproxy` or omit `--diverter`, and restart the tunneler.'
+      - repair: >-
+          If the diverter still fails, use iptables instead: set `mode: tproxy` or omit `--diverter`, and restart the
+          tunneler.
         command: '@restart ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+      - confirm: Confirm the fix by connecting to a service through this tunneler.
     see-also: >-
       A failure to add an address is logged only at debug level. Compare the `diverter command succeeded` messages
       with the service's addresses.
@@ -306,6 +315,7 @@ signatures:
     steps:
       - check: Inspect the config of the type named in the message, or `proxy.v1` for a proxy.
         command: ziti edge list service configs {.service} -j
+        expect: the config's name, and the value that the error rejects.
       - repair: Export the invalid config to a file.
         command: ziti edge show config {.config|the config name} > config.json
       - repair: >-
@@ -313,6 +323,7 @@ signatures:
           needs a restart.
         command: ziti edge update config {.config|the config name} -f config.json
         warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
 
   - id: tunnel-agent-not-started
     same-as: agent-start-failed
@@ -364,7 +375,7 @@ signatures:
         for: service-list
       - repair: Start the tunneler.
         command: '@start ziti-router'
-        run-on: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host
         for: any
 
   - id: tunnel-working-directory-missing
