@@ -16,9 +16,24 @@ signatures:
     causes:
       - The init command was run on a controller that should join instead.
       - Members of another cluster still dial this address.
-    remedy: >-
-      Add this controller by running `ziti agent cluster add tls:<this node>:<port>` on an existing member. To
-      bootstrap a new cluster instead, first remove it from the cluster that dials it.
+    steps:
+      - check: Check whether the cluster that dials this controller lists it as a member.
+        command: '@cluster list'
+        expect: a row for it. With VOTER true, it has joined and needs no initialization.
+        run-on: a peer that the message names
+      - case: to join that cluster
+        repair: Add this controller, unless it has joined.
+        command: zlog rules show recipe-add-member
+      - case: to start a separate network
+        repair: Remove this controller from that cluster, and repeat the init command once its peers have disconnected.
+        command: '@cluster remove {.node-id|its ID in the member list}'
+        run-on: that cluster's leader
+        warning: a wrong ID removes a healthy member. The two clusters can never be merged.
+        risky: true
+      - confirm: Confirm that the cluster has a leader.
+        command: '@cluster list'
+        expect: one member with LEADER true.
+        run-on: the controller's host
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

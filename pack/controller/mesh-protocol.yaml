@@ -39,13 +39,25 @@ signatures:
       - {msg: "t have type header, and no default acceptor defined"}
       - {msg: "t have a recognized type header, and no default acceptor defined"}
     meaning: >-
-      A client completed TLS on the control port, but this controller does not handle its connection type. Newer
-      versions (1.6 from 1.6.16, and 2.x) log `unknown/unenrolled router` or `router with id … not found` instead.
+      A client completed TLS on the control port, but this controller does not handle its connection type. A standalone
+      controller does not accept connections from other controllers.
     causes:
       - A peer controller dialed this one, which has no `cluster` section (`raft` before 1.4).
-    remedy: >-
-      If this controller should be a member, replace `db:` with that section, because with both it bootstraps a
-      separate cluster. Its standalone data is not copied. Otherwise, correct the address that the peer dials.
+    steps:
+      - case: this controller should stay standalone
+        repair: Correct the address that was given to `ziti agent cluster add`.
+      - case: it should be a member
+        repair: >-
+          Replace `db:` with a `cluster` section (`raft` before 1.4) that has a new `dataDir`. Then restart the
+          controller, and add it.
+        command: zlog rules show recipe-add-member
+        warning: >-
+          its standalone data is not copied, and if `db:` remains, it bootstraps a separate cluster. A 1.x package or
+          image first needs `zlog rules show recipe-start-without-db`.
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'

@@ -83,25 +83,24 @@ recipes:
         if: {known: rest}
       # After a join, neither configuration can be trusted to elect the other controller, so its data must be restored.
       - case: to keep {node|the second controller}'s data
-        do: >-
-          Stop here, and restore its backup on {node|that controller}. Then reset and add every other controller,
-          as that procedure describes.
+        do: Stop here, and restore its backup on {node|that controller}. Then reset and add the other controllers.
         command: zlog rules show recipe-restore-alone
         warning: anything that exists only on the other controllers will be lost.
         if: {known: joined}
       - case: to keep {keep|the first controller}'s data
         do: >-
-          Continue with the next step. Stop any other members of {node|the second controller}'s cluster first, and
-          reset each.
+          Continue with the next step. If {node|the second controller}'s cluster has other members, stop them first, and
+          reset each in turn.
         if: {unknown: joined}
       - case: to keep {node|the second controller}'s data
         do: >-
-          Stop here and use this procedure instead. It resets {keep|the first controller} and adds it to
-          {node|the second controller}'s cluster. Stop any other members of {keep|the first controller}'s cluster first,
-          and reset each.
+          Stop here, and reset {keep|the first controller} instead. If its cluster has other members, stop them first,
+          and reset each in turn.
         command: zlog rules show recipe-fresh-data
         warning: anything that exists only in that cluster will be lost.
         if: {unknown: joined}
+        impact: reset
+        member: '{keep}'
 
   - id: recipe-confirm-repair
     title: Confirm a repair from the new logs

@@ -319,16 +319,28 @@ recipes:
         Confirm that the new controller is running and has never been initialized. `zlog preflight` checks this from its
         log.
     steps:
-      - do: '{do|Add the controller to the cluster.}'
+      - do: '{do|Add the controller as a non-voter, so that writes continue even if it fails to join.}'
+        command: '@cluster add {address|its advertised address, such as tls:host:6262} --voter=false'
+        run-on: '{other|a healthy member}'
+        expect: >-
+          success. Run `cluster list` the same way until it shows the controller as connected. It may restart once.
+      - do: Promote it, unless it should remain a non-voter. Before OpenZiti 1.2.1, remove it from the cluster first.
         command: '@cluster add {address|its advertised address, such as tls:host:6262}'
         run-on: '{other|a healthy member}'
-        warning: >-
-          if the cluster has only one voter, writes fail until the new voter responds. To avoid that, add it with
-          `--voter=false` first, and repeat without the flag once it connects. On OpenZiti 1.1, remove it in between.
+        warning: with two voters, writes fail whenever either is down.
       - confirm: Confirm that the controller has joined.
         command: '@cluster list'
         run-on: the leader
-        expect: true in its CONNECTED column. It usually restarts once to load the data.
+        expect: true in its CONNECTED column, and in VOTER if you promoted it.
+
+  # The member list shows a follower as connected even if it applies nothing.
+  - id: recipe-confirm-replication
+    title: Confirm that a cluster member receives changes
+    purpose: confirm
+    steps:
+      - confirm: Confirm that the data matches, by logging in to {node|this controller} and then to another member.
+        command: ziti edge list identities 'true sort by updatedAt desc'
+        expect: the same rows and the same total on both, also after your next change to an identity.
 
   - id: recipe-move-member
     title: Give a cluster member a new address
