@@ -29,6 +29,7 @@ signatures:
 
   - id: cluster-no-leader
     title: 'Write rejected: cluster has no leader'
+    resolved-headline: Writes were rejected while the cluster had no leader
     category: raft
     severity: error
     retried: {limit: 1m}
@@ -48,14 +49,32 @@ signatures:
     meaning: >-
       Without a leader, a controller cannot commit or forward a change. In 1.3.0 and later, API clients receive HTTP 503
       `CLUSTER_NO_LEADER`. Reads do not need a leader.
+    resolved-meaning: >-
+      The controller had no leader to commit its changes, so they were not saved. Reads were not affected.
     causes:
       - An election is in progress, in which case a controller logs `election won` within seconds.
       - The cluster has lost quorum, in which case `Election timeout reached` repeats with no winner.
       - Only this controller is partitioned, in which case the others still have a leader.
       - This controller led its own cluster and was then added to another or removed.
-    remedy: >-
-      Wait a few seconds for an election. If no leader emerges, run `ziti agent cluster list` on every controller and
-      start the missing voters.
+    steps:
+      - check: Find the missing voters.
+        command: '@cluster list'
+        expect: false under CONNECTED for each. If a member has LEADER true, the election is over, so retry the change.
+        run-on: the controller's host
+      - repair: Start the controller or, if it is running, restore the network to it.
+        command: '@start ziti-controller'
+        run-on: each missing member
+        warning: >-
+          do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
+          data.
+      - confirm: Confirm that the cluster has a leader.
+        command: '@cluster list'
+        expect: one member with LEADER true.
+        run-on: the controller's host
+      - investigate: Put every controller's full log in logs/, and analyze them together.
+        command: zlog logs/
+        expect: which voters were missing, and why.
+        for: resolved
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -97,19 +116,24 @@ signatures:
       - cause: This controller is new and has not been initialized or added to a cluster.
         check: it has never had data.
     steps:
-      - check: Find the missing voters.
+      - check: Look for a leader, and for missing voters.
         command: '@cluster list'
-        expect: voters that are not connected. A leader needs a majority.
-        run-on: several members
-      - case: they can be brought back
+        expect: LEADER false in every row if the cluster has lost quorum, and CONNECTED false for the missing voters.
+        run-on: another member
+      - case: there is a leader, and this controller is a member
         repair: >-
-          Start the missing controllers or restore the network between them. The cluster then recovers automatically.
+          Restore the network between it and the leader. If its listed address is outdated, follow `zlog rules show
+          recipe-move-member`.
+      - case: there is a leader, but this controller is not a member
+        repair: Stop it if it was removed. If it is new, follow `zlog rules show recipe-add-member`.
+      - case: the missing voters can be brought back
+        repair: Start the controller or, if it is running, restore the network to it.
         command: '@start ziti-controller'
         run-on: each missing member
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
-      - case: the missing voters are permanently lost
+      - case: no member has a leader, and the missing voters are permanently lost
         repair: Recover the cluster.
         recipe: recipe-recover-without-quorum
         risky: true
@@ -117,6 +141,10 @@ signatures:
         command: '@cluster list'
         expect: one member with LEADER true.
         run-on: the controller's host
+      - investigate: Put every controller's full log in logs/, and analyze them together.
+        command: zlog logs/
+        expect: which voters were missing, and why.
+        for: resolved
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -159,6 +187,7 @@ signatures:
 
   - id: raft-stepping-down-quorum
     title: Raft leader lost quorum and stepped down
+    resolved-headline: Raft leader lost contact with its voters and stepped down
     category: raft
     severity: critical
     operation: elect a leader
@@ -168,6 +197,9 @@ signatures:
     meaning: >-
       The leader could not contact a majority of voters within its lease timeout. Writes fail while a cluster has no
       leader.
+    resolved-meaning: >-
+      The leader could not contact a majority of voters within its lease timeout. Writes failed until a leader was
+      elected.
     causes:
       - Most voters are down or unreachable, in which case no election succeeds afterward.
       - Only this controller is partitioned, in which case another soon logs `election won`.
@@ -179,8 +211,13 @@ signatures:
         expect: voters that are not connected. A leader needs a majority.
         run-on: each controller
       - case: they can be brought back
-        repair: Start the missing voters or, if they are running, restore the network between the members.
-      - case: the missing voters are permanently lost
+        repair: Start the controller or, if it is running, restore the network to it.
+        command: '@start ziti-controller'
+        run-on: each missing member
+        warning: >-
+          do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
+          data.
+      - case: no member has a leader, and the missing voters are permanently lost
         repair: Recover the cluster.
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached the surviving members will be lost.
@@ -189,6 +226,10 @@ signatures:
         command: '@cluster list'
         expect: one member with LEADER true.
         run-on: the controller's host
+      - investigate: Put every controller's full log in logs/, and analyze them together.
+        command: zlog logs/
+        expect: which voters were missing, and why.
+        for: resolved
     harmless:
       - {restart: 1m}
     samples:
@@ -209,6 +250,8 @@ diagnoses:
     ends-with-activity: true
     summary: '{voter-count} {member-losses}'
     cause: Without quorum, a controller has no leader and accepts no writes, such as new terminators.
+    resolved-summary: >-
+      {voter-count} {member-losses} Until a leader was elected, the cluster accepted no writes, such as new terminators.
     causes:
       - {id: not-parsed, if: {text: [not parsed]}}
     remedy:
@@ -234,11 +277,11 @@ diagnoses:
         warning: do not remove, reset or initialize a member, which can prolong the outage or lose data.
         if: {known: loss.unreachable, unknown: loss.start}
         for: [not not-parsed, stopped]
-      - check: >-
-          If the controller on {loss.unreachable} is running, test its control port, which a firewall or route may
-          block.
+      - check: Test the control port of any running voter that is still missing.
         command: '@test-port {loss.address.host|the hostname} {loss.address.port|the port}'
-        expect: a connection. If it times out, repair the firewall rule or route.
+        expect: >-
+          a timeout if a firewall rule or route needs repair. If it connects, the controller is hung or rejects its
+          peers; run zlog on its log.
         run-on: '{node}'
         if: {known: loss.unreachable, unknown: loss.start}
         for: not not-parsed
@@ -260,11 +303,19 @@ diagnoses:
         run-on: '{loss.hung}'
         if: {known: loss.hung}
         for: not not-parsed
-      - repair: >-
-          Bring back {loss.spare}, so that the cluster can tolerate another failure. If a member is gone for good, remove
-          it once there is a leader.
+      - case: '{loss.spare} can be brought back'
+        repair: >-
+          Start its host and controller, or restore the network to it, so that the cluster can tolerate another failure.
         if: {known: loss.spare}
         for: not not-parsed
+      - case: a voter is gone for good
+        repair: Remove it once there is a leader, so that it no longer counts toward quorum.
+        command: '@cluster remove {.node-id|its ID in the member list}'
+        run-on: the leader
+        warning: a wrong ID removes a healthy member.
+        if: {known: loss.spare}
+        for: [not not-parsed, any]
+        risky: true
       - repair: >-
           Only if too few voters can ever be brought back, recover from the member with the newest data. The procedure
           starts with a backup.
@@ -293,7 +344,7 @@ diagnoses:
         if: {known: loss.all-stopped}
         for: resolved
       - prevent: If they failed together, move them to separate hosts, power supplies or networks.
-        if: {unknown: [loss.merely-stopped, loss.candidates]}
+        if: {unknown: [loss.merely-stopped, loss.candidates, loss.too-few-voters]}
         for: resolved
       - prevent: Stop only one voter at a time, and only while the others can form a majority.
         if: {known: loss.merely-stopped, unknown: loss.too-few-voters}
@@ -323,36 +374,25 @@ diagnoses:
         title: Controller has no leader
         confidence: possible
         headline: '{node|This controller} has no leader, and quorum may be lost: {missing-members}'
-        summary: >-
-          {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
-          {node} from a loss of quorum.
+        resolved-headline: >-
+          {node|This controller} had no leader for {duration|a time}, and quorum may have been lost: {missing-members}
+        summary: '{voter-count} The logs of {loss.unreachable} would show whether {node} is merely cut off.'
+        resolved-summary: >-
+          {voter-count} The logs of {loss.unreachable} would show whether {node} was merely cut off. It accepted no
+          writes in the meantime.
         steps:
-          - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "no"}}
-      - name: the unreachable voters may have had a leader
-        title: Controller has no leader
-        confidence: possible
-        headline: '{node|This controller} had no leader for {duration|a time}, and quorum may have been lost: {missing-members}'
-        resolved-headline: '{node|This controller} had no leader for {duration|a time}, and quorum may have been lost: {missing-members}'
-        summary: >-
-          {voter-count} {member-losses} The logs of {loss.unreachable} are needed to tell a network fault on the side of
-          {node} from a loss of quorum.
-        steps:
-          - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes", over: "yes"}}
+          - {see: fact:quorum-unreachable, at: node, as: loss, where: {one-sided: "yes"}}
       - name: enough voters are running
         title: Cluster cannot elect a leader
         confidence: certain
         headline: 'The cluster has no leader: elections among {loss.candidates} keep failing'
-        summary: By the last member list in the logs, enough voters are running, but none wins a quorum of votes.
-        steps:
-          - {see: fact:elections-failed, at: node, as: loss, where: {over: "no"}}
-      - name: enough voters were running
-        title: Cluster cannot elect a leader
-        confidence: certain
-        headline: 'The cluster had no leader for {duration}: elections among {loss.candidates} kept failing'
         resolved-headline: 'The cluster had no leader for {duration}: elections among {loss.candidates} kept failing'
-        summary: By the member list in the logs, enough voters were running, but none won a quorum of votes.
+        summary: By the last member list in the logs, enough voters are running, but none wins a quorum of votes.
+        resolved-summary: >-
+          By the member list in the logs, enough voters were running, but none won a quorum of votes. The cluster
+          accepted no writes in the meantime.
         steps:
-          - {see: fact:elections-failed, at: node, as: loss, where: {over: "yes"}}
+          - {see: fact:elections-failed, at: node, as: loss}
 
   - id: member-down
     title: Cluster member is down or unreachable
@@ -364,6 +404,8 @@ diagnoses:
     ends-with-activity: true
     summary: '{member-losses} {voter-count}'
     cause: A missing member serves no routers or clients, and receives no updates.
+    resolved-summary: >-
+      {member-losses} {voter-count} Routers and clients had to rely on the other controllers in the meantime.
     causes:
       - {id: restart-required, if: {text: [restart required]}}
       - {id: no-version, if: {text: [no version header supplied]}}
@@ -372,21 +414,29 @@ diagnoses:
         command: '@start ziti-controller'
         run-on: '{away.start}'
         if: {known: away.start}
-      - prevent: >-
-          Make the service restart after every exit, with `Restart=always` or the container's `restart: always`. A
-          controller exits with status 0 to load a snapshot.
+      - prevent: Make the service restart after every exit, because a controller exits with status 0 to load a snapshot.
+        command: sudo systemctl edit ziti-controller
+        write: |
+          [Service]
+          Restart=always
         run-on: '{away.member}'
+        if: {except-for: [docker, kubernetes]}
+        for: restart-required
+      - prevent: >-
+          Set the container's restart policy to `always`, because a controller exits with status 0 to load a snapshot.
+        run-on: '{away.member}'
+        if: {only-for: [docker, kubernetes]}
         for: restart-required
       - restore: If the host is down or the controller is not running, start it.
         command: '@start ziti-controller'
         run-on: '{away.unreachable}'
         if: {known: away.unreachable}
         for: [stopped, not no-version]
-      - check: >-
-          If the controller on {away.unreachable} is running, test its control port, which a firewall or route may
-          block.
+      - check: If {away.unreachable} was already running, test its control port.
         command: '@test-port {away.address.host|the hostname} {away.address.port|the port}'
-        expect: a connection. If it times out, repair the firewall rule or route.
+        expect: >-
+          a timeout if a firewall rule or route needs repair. If it connects, the controller is hung or rejects its
+          peers; run zlog on its log.
         run-on: '{away.witness}'
         if: {known: away.unreachable}
         for: not no-version
@@ -427,14 +477,12 @@ diagnoses:
       - name: exited to load a snapshot
         confidence: certain
         headline: '{away.member} exited to load a Raft snapshot and was not restarted'
-        steps:
-          - {see: fact:member-away, at: node, as: away, where: {state: exited, over: "no"}}
-      - name: exited to load a snapshot, and was started later
-        confidence: certain
-        headline: '{away.member} exited to load a Raft snapshot and was not restarted in time'
         resolved-headline: '{away.member} exited to load a Raft snapshot and was not restarted in time'
+        resolved-summary: >-
+          {away.member} had fallen behind, and had to restart to load the snapshot that it received. It exited with
+          status 0, which `Restart=on-failure` ignores. {voter-count}
         steps:
-          - {see: fact:member-away, at: node, as: away, where: {state: exited, over: "yes"}}
+          - {see: fact:member-away, at: node, as: away, where: {state: exited}}
       - name: removed while it was away
         confidence: certain
         headline: '{away.member} was removed from the cluster after {duration} without contact'
@@ -460,6 +508,9 @@ diagnoses:
     summary: '{node} had no leader for over a minute, so it could not accept writes.'
     cause: >-
       Electing a leader requires a connected majority. The event stream does not show why it was lost, but the
+      controller logs will.
+    resolved-summary: >-
+      {node} could not accept writes in the meantime. The event stream does not show why the majority was lost, but the
       controller logs will.
     remedy:
       - check: Check that all members are connected and that there is a leader.
@@ -497,6 +548,9 @@ diagnoses:
     retried: {limit: 20s, once: true}
     summary: 'Both sides kept running, but their connections timed out or had no route. {voter-count}'
     cause: A controller that is cut off from the majority has no leader and accepts no writes.
+    resolved-summary: >-
+      Both sides kept running, but their connections timed out or had no route. {voter-count} The isolated side had no
+      leader and accepted no writes.
     remedy:
       - check: Test the connection to {link.peer,peer|the peer}.
         command: '@test-port {link.address.host,peer.address.host,.host|the hostname} {link.address.port,peer.address.port,.port|the port}'
@@ -549,15 +603,23 @@ diagnoses:
         headline: 'The cluster lost quorum: a network partition cut {link.members} off from {link.others}'
         resolved-headline: 'The cluster lost quorum: a network partition cut {link.members} off from {link.others}'
         summary: Both sides kept running, but their connections timed out or had no route. Neither side elected a leader.
+        resolved-summary: >-
+          Both sides kept running, but their connections timed out or had no route. Neither side elected a leader, so
+          the cluster accepted no writes.
         steps:
           - {see: fact:partition, at: node, as: link, where: {leader: "no"}}
       - name: the member may have moved before the logs begin
         title: Running controller is unreachable
         confidence: possible
         headline: '{link.members} kept running, but may not be reachable at the address that the cluster dials'
+        resolved-headline: >-
+          {link.members} kept running, but may not have been reachable at the address that the cluster dialed
         summary: >-
           Connections from {link.others} to {link.address|that address} timed out or had no route. The logs begin
           too late to tell a changed address from a network fault.
+        resolved-summary: >-
+          Connections from {link.others} to {link.address|that address} timed out or had no route. The logs begin too
+          late to tell a changed address from a network fault.
         steps:
           - {see: fact:partition, at: node, as: link, where: {scope: inbound}}
           - {maybe: fact:partition, at: node, as: inbound, where: {trouble: $link.trouble}} # a step depends on it
@@ -566,7 +628,12 @@ diagnoses:
         confidence: possible
         severity: warning
         headline: The connection between {node|this controller} and {peer|a peer} keeps timing out, which may be a network fault
+        resolved-headline: >-
+          The connection between {node|this controller} and {peer|a peer} kept timing out, which may have been a network
+          fault
         summary: '{node} repeatedly closed its connection to {peer} after missed heartbeats.'
+        resolved-summary: >-
+          {node} repeatedly closed its connection to {peer} after missed heartbeats, and has since reconnected.
         steps:
           - {see: other-controller-silent, at: node, as: silent, times: 4, in: 15m, bind: {peer: peer}}
           - {absent: [fact:frozen, fact:restart-loop], within: {of: silent, from: -1m, to: 15m}}
