@@ -28,6 +28,9 @@ signatures:
           the router instead, which would drop its connections.
         impact: stop
         for: any
+      - confirm: Confirm that the router has received its data.
+        command: ziti edge list edge-routers 'id="{routerId}"' -j
+        expect: '`SYNC_DONE` in `syncStatus`.'
     see-also: The router still appears in `connected routers`.
 
   - id: router-without-fingerprint
@@ -52,6 +55,9 @@ signatures:
         command: zlog rules show recipe-enrol-router
         warning: the router is offline until the enrollment completes.
         risky: true
+      - confirm: Confirm that the router is online.
+        command: ziti edge list edge-routers 'id="{routerId}"'
+        expect: true in the ONLINE column.
     samples:
       match:
         - '{"level":"error","msg":"router without fingerprints connecting [id: r1], ignoring","routerFingerprint":"","routerId":"r1","routerName":"router1","time":"2026-11-22T20:00:39.842Z"}'
@@ -72,12 +78,15 @@ signatures:
       - cause: A newer version wrote the entry, and this controller was downgraded or has not been upgraded yet.
         check: compare versions with `ziti agent cluster list`.
     steps:
-      - check: Compare the controllers' versions. On a standalone controller, run `ziti version`.
-        command: '@cluster list'
-        expect: the same version on every controller.
-        run-on: any member
-      - prevent: Upgrade all controllers to the newer version.
+      - check: Compare the controllers' versions.
+        command: ziti version
+        expect: an older version on this controller than on another, or than it ran before.
+        run-on: each controller's host
+      - repair: Upgrade all controllers to the newer version.
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
+      - repair: Start the controller if it is down.
+        command: '@start ziti-controller'
+        run-on: the controller's host
 
   - id: authenticator-type-mismatch
     title: Controller panicked while saving an authenticator
@@ -93,6 +102,9 @@ signatures:
       - cause: This is an OpenZiti bug.
     steps:
       - repair: Stop any client that repeats the authenticator change.
+      - repair: Start the controller if it is down.
+        command: '@start ziti-controller'
+        run-on: the controller's host
       - prevent: Report the stack trace at https://github.com/openziti/ziti/issues.
     samples:
       match:
@@ -108,7 +120,7 @@ signatures:
       - error while dispatching command of type # controller/command/command.go
     capture: [cmdType]
     meaning: >-
-      A standalone controller panicked on the command shown in `cmdType`. An API request fails with status 500, while
+      A standalone controller panicked on {cmdType|a command}. An API request fails with status 500, while
       an internal change crashes the controller.
     causes:
       - cause: This is an OpenZiti bug, possibly triggered by a corrupt database entry.
@@ -173,6 +185,7 @@ signatures:
         repair: Reset this controller's data directory and rejoin it.
         recipe: recipe-rejoin-node
         risky: true
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
     see-also: >-
       If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
       space and promptly restarting the controller may still apply it.
@@ -338,6 +351,9 @@ signatures:
         command: ziti edge delete terminator {siblingId}
         warning: do not delete the terminator of a running host. That interrupts the service.
         risky: true
+      - confirm: Confirm that each host has a terminator.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for each host of the service, with its own value under IDENTITY.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:54","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).validateTerminatorIdentity","identity":"host-a","level":"warning","msg":"validation of terminator failed, shared identity belongs to different identity","time":"2026-11-22T19:42:36.897Z"}'
@@ -368,12 +384,16 @@ signatures:
         run-on: any member
       - prevent: Upgrade every controller to the newest version in the cluster.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
-      - check: Check whether the other members applied this index or logged the same error.
+      - check: Look for the same error.
+        command: '@log ziti-controller | grep ''failed to create command'''
+        expect: no output on a member that applied it, if its log covers that time.
+        run-on: each of the other members
       - case: other members applied this index
         repair: Reset this member's data directory and rejoin it.
         command: zlog rules show recipe-rejoin-node --ziti-version {.version|the version that now runs}
         warning: this procedure replaces the member's data. Read all of it before you start.
         risky: true
+      - recipe: recipe-confirm-replication
     see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
       `zlog rules show recipe-recover-without-quorum`.

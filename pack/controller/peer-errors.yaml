@@ -14,9 +14,8 @@ signatures:
       - service must be supplied when using an identity binding # common/bindpoints/overlay.go, from 2.0.0
       - The configured certificate verification method [%s] will not support mutual TLS # common/bindpoints/overlay.go, from 2.0.0
     meaning: >-
-      A `web` bind point that uses `identity:` instead of `interface:` cannot serve some or all clients. If it cannot
-      host its service, the controller exits with a configuration error or the nil pointer panic described in
-      `web-port-not-opened`.
+      A `web` bind point that uses `identity:` instead of `interface:` serves the API as an OpenZiti service. If it
+      cannot host that service, the controller exits.
     causes:
       - cause: The network that carries the service is down, possibly because it depends on this controller.
         check: read the end of the error.
@@ -81,18 +80,16 @@ signatures:
       - cause: One controller is running with data from a different or former cluster.
         check: find out when its data directory was last restored or copied.
     steps:
-      - check: Determine which cluster has the data you want to keep, and leave that cluster unchanged.
-        command: ziti edge list identities
-        run-on: each controller in turn
-      - check: Back up the other controller's database and review it for anything you need.
-        command: '@controller snapshot-db'
-        expect: the backup's path. Do not continue without it.
-        run-on: the controller whose data can be discarded
-        warning: anything that exists only on this controller will be lost when you reset it.
-      - repair: If you need none of its data, get the procedure that resets it and adds it to the surviving cluster.
+      - check: Back up both controllers, and compare them to choose whose data to keep. Leave that cluster unchanged.
+        command: zlog rules show recipe-compare-clusters
+      - repair: Reset the controller whose data you discard, and add it to the surviving cluster.
         command: zlog rules show recipe-fresh-data
         warning: a reset discards anything that exists only on that controller.
         risky: true
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
@@ -166,6 +163,10 @@ signatures:
           copy the ID from the member list, because a wrong ID removes a healthy member.
         for: not answered
         risky: true
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
 
   - id: advertise-address-updating
     title: Controller is updating its address in the Raft configuration
@@ -208,7 +209,10 @@ signatures:
         run-on: any member
       - repair: If the old address remains, get the procedure that moves the member.
         command: zlog rules show recipe-move-member
-      - confirm: List the members again, and confirm that this controller is connected at its new address.
+      - confirm: Confirm that the cluster has stored the new address.
+        command: '@cluster list'
+        expect: one row for this controller, connected at {configuredAddr|its new address}.
+        run-on: the leader
     samples:
       match:
         - '{"configuredAddr":"tls:10.20.0.23:6262","error":"timeout waiting for message reply: context deadline exceeded","level":"warning","msg":"request to update advertise address in cluster configuration timed out, will retry. The leader may be running a version that does not support address updates","storedAddr":"tls:10.20.0.13:6262","time":"2026-06-12T14:09:39.823Z"}'
@@ -286,7 +290,9 @@ signatures:
     harmless:
       - {when: {error: already present}}
     retried: {limit: 10m, subject: [address]}
-    meaning: The controller could not connect to `address`. It retries with a backoff of 1 second to 1 minute.
+    meaning: >-
+      No Raft traffic reaches {address|the peer} until a dial succeeds. The controller retries at least once a minute.
+    resolved-meaning: No Raft traffic reached {address|the peer} while the dials failed.
     causes:
       - cause: The peer is stopped or still starting.
         check: all other controllers log failures for the same `address`.
@@ -297,17 +303,27 @@ signatures:
       - cause: The cluster still lists a member that no longer exists.
         check: run `ziti agent cluster list`.
     steps:
-      - check: Test the peer's control port, then start the peer or open the port as needed.
+      - check: Test the peer's control port.
         command: '@test-port {.host} {.port}'
         expect: a connection. A refusal means that nothing is listening, and a timeout points to a firewall or route.
         run-on: this controller's host
         for: connect-fails
-      - repair: If the peer is permanently lost and the cluster has a leader, remove it.
+      - case: the peer can be brought back
+        repair: Start the controller or, if it is running, restore the network to it.
+        command: '@start ziti-controller'
+        run-on: the peer's host
+        for: connect-fails
+      - case: the peer is permanently lost and the cluster has a leader
+        repair: Remove it.
         command: '@cluster remove {.node-id|the node ID}'
         run-on: any member
         warning: >-
           copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member.
         risky: true
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
     see-also: >-
       The controller logs `successfully connected to peer` on recovery. Run `ziti fabric inspect ctrl-peer-dialer` for
       the current state.
@@ -315,6 +331,7 @@ signatures:
   - id: other-controller-silent
     aliases: [peer-heartbeat-timeout]
     title: Peer controller missed its heartbeats
+    resolved-headline: '{peer|A peer controller} missed its heartbeats for a time'
     category: controllers
     severity: warning
     program: controller
@@ -333,16 +350,32 @@ signatures:
     harmless-note: This is expected when the peer restarts.
     retried: {limit: 10m, once: true}
     meaning: >-
-      The peer did not respond within the heartbeat timeout, so this controller closed the connection and will
+      {peer|The peer} did not respond within the heartbeat timeout, so this controller closed the connection and will
       reconnect.
+    resolved-meaning: >-
+      {peer|The peer} did not respond within the heartbeat timeout, so this controller closed the connection.
     causes:
       - cause: The peer is down or stalled, or the network to it has failed.
         check: review the peer's log at that time.
     steps:
-      - investigate: Review the log of the controller in `channelId` at that time.
+      - investigate: Read the peer's log from that time.
         command: '@log-since ziti-controller "{.time}"'
-        run-on: the host of that controller
-      - repair: Start the peer if it is down. If it kept logging, restore the network between the two controllers.
+        expect: a log that ends if the peer went down, has a gap if it stalled, or continues if the network failed.
+        run-on: >-
+          {peer|the peer's host}
+      - case: the log ends
+        repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: >-
+          {peer|the peer's host}
+      - case: it has a gap
+        repair: Stop whatever pauses that host, or give it faster storage or more memory.
+      - case: otherwise
+        repair: 'Restore the network between the two controllers: check firewalls for the control port, then routes.'
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
     see-also: >-
       In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
       follow.
@@ -377,6 +410,10 @@ signatures:
         run-on: each controller's host
       - repair: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
 
   - id: router-on-blank-controller
     title: Controller has no cluster addresses to send to a router
@@ -396,16 +433,15 @@ signatures:
       - cause: The controller has not been initialized or added to a cluster.
         check: run `ziti agent cluster list`.
     steps:
-      - check: >-
-          Check for old file dates or content in `snapshots`, which show that the controller had data before. The
-          files themselves are created at first startup.
+      - check: Check whether the controller had data before.
         command: sudo ls -lR {.datadir|the cluster.dataDir path}
+        expect: no file older than its installation, and nothing in `snapshots`, if it is new.
         run-on: the controller's host
-        warning: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
+        warning: >-
+          if it had data, do not continue, or you may lose it. See `zlog rules show member-with-new-empty-database`.
       - case: the controller is new and a cluster exists
-        repair: Add it by its address.
-        command: '@cluster add tls:{.host}:{.port}'
-        run-on: a member of the cluster
+        repair: Add it to that cluster.
+        command: zlog rules show recipe-add-member
       - case: this is the first controller of a new network
         repair: Initialize the cluster.
         command: '@cluster init {.user|the username} {.password} {.name}'
@@ -414,4 +450,8 @@ signatures:
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.
         versions: '>=1.4'
+      - confirm: Confirm that the cluster has a leader.
+        command: '@cluster list'
+        expect: one member with LEADER true.
+        run-on: the controller's host
     see-also: The same controller logs `has not yet been initialized, no default admin exists`.

@@ -16,6 +16,7 @@ signatures:
     meaning: >-
       The certificate does not chain to any CA in this process's `identity.ca` bundle. The rejected peer logs only
       `handshake failed` with `remote error: tls: bad certificate`.
+    resolved-meaning: The certificate did not chain to any CA in this process's bundle, so the TLS handshake failed.
     causes:
       - The peer's certificate is from a different root CA, if every node rejects that peer.
       - This node's CA bundle is wrong or outdated, if it rejects every peer.
@@ -24,10 +25,23 @@ signatures:
         intermediate.
       - cause: A CA was replaced by another with the same name.
         confirmed-by: [possibly because of … verification failure]
-    remedy: >-
-      Compare the issuers from `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts` with this node's
-      `identity.ca` bundle. Omit `-alpn` for a web port. Use `.chain.pem` files for `cert` and `server_cert` and a
-      bundle with the shared root for `ca`, all with absolute paths. Restart any node whose files change.
+    steps:
+      - check: List the certificates that the peer presents. For a control port, add `-alpn ziti-ctrl`.
+        command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
+        expect: a chain whose last issuer (`i:`) is your network's root CA.
+      - case: the chain ends at an intermediate
+        repair: Point the peer's `identity.cert` and `identity.server_cert` to `.chain.pem` files, and restart it.
+        warning: restarting drops its connections.
+      - case: it ends at your root
+        repair: Add that root to this process's CA bundle (`identity.ca`), and restart it.
+        warning: keep the other roots in the bundle. Restarting drops its connections.
+      - case: otherwise
+        repair: >-
+          Correct the address, or exempt it from TLS inspection. If it is your peer, reissue its certificate from your
+          CA.
+      - confirm: Confirm that the certificate verifies against this process's bundle, with the same `-alpn`.
+        command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
+        expect: '`Verify return code: 0 (ok)`.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -124,6 +138,10 @@ signatures:
           cluster's root.
         command: zlog rules show recipe-change-ca
         warning: do not replace the cluster's CA. Routers and clients trust no other.
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
+        run-on: the leader
     see-also: >-
       The error appears in `error handling incoming connection`, while the peer logs only `unable to get or connect
       raft peer channel`. Before 1.4.1, `ziti create config controller` referenced the file without the chain
@@ -259,8 +277,8 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: certificate}
-      names: [{field: error, regex: 'is valid for (.+?), not '}, {field: msg, regex: 'is valid for: \[([^\]]*)\]'}]
-      host: [{field: error, regex: 'valid for .+?, not (\S+)'}, {field: msg, regex: 'provided host: \[([^\]]*)\]'}]
+      names: [{field: error, regex: 'is valid for (.+?), not '}, {field: msg, regex: 'is valid for (.+?), not '}, {field: msg, regex: 'is valid for: \[([^\]]*)\]'}]
+      host: [{field: error, regex: 'valid for .+?, not (\S+)'}, {field: msg, regex: 'valid for .+?, not ([^\s)]+)'}, {field: msg, regex: 'provided host: \[([^\]]*)\]'}]
     meaning: >-
       TLS hostname verification failed for an advertised address. Controllers 1.4 and later check their own address at
       startup and exit.
@@ -308,19 +326,25 @@ signatures:
 diagnoses:
   - id: certificate-wrong-ca
     title: Controller's certificate is signed by an untrusted CA
+    resolved-headline: A controller's certificate was rejected because its CA was not trusted
     layer: trust
     export-weakened: true # existing "rules export" commands do not pass --weaken
     kind: fault
     severity: critical
     summary: '{node} rejects the certificate at {refusal.address} because it does not chain to a trusted root.'
     cause: The certificate is from a different PKI or is missing its intermediate.
+    resolved-summary: >-
+      The certificate was from a different PKI or was missing its intermediate, so the controllers could not connect to
+      each other.
     remedy:
       - check: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
         command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
-        expect: a chain whose last issuer is the root in the other controllers' `identity.ca`.
+        expect: >-
+          the cluster's root CA as the last issuer. An intermediate there is missing from the file. If both files end at
+          a root, it is not the CA that the peers trust, even if the name matches.
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - case: the intermediate is missing
-        repair: Point `identity.cert` and `identity.server_cert` to full-chain files and restart.
+        repair: Point `identity.cert` and `identity.server_cert` to full-chain files (`*.chain.pem`), and restart.
         command: '@restart ziti-controller'
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
         warning: restart one controller at a time.
@@ -382,33 +406,48 @@ diagnoses:
         confidence: likely
         blame: [odd]
         headline: "{odd} cannot join the cluster: {node} does not trust its certificate chain"
+        resolved-headline: '{odd} could not join the cluster: {node} did not trust its certificate chain'
         summary: '{odd} is uninitialized, and {node} closes each of its connections because of its certificate.'
         steps:
           - {see: mesh-no-certs-matched, at: node, as: refusal}
           - {see: peer-disconnected, at: odd, not-at: [node], where: {peer: $node.id}, within: {of: refusal, from: -1s, to: 1s}}
           - {see: not-initialized, at: odd}
-      - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], headline: "{node} does not trust the CA of a peer's certificate", summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # the dialing peer is not logged
+      - name: rejected on an incoming connection # the dialing peer is not logged
+        confidence: likely
+        blame: [refusal.peer]
+        headline: >-
+          {node} does not trust the CA of a peer's certificate
+        resolved-headline: >-
+          {node} did not trust the CA of a peer's certificate
+        summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.'
+        steps:
+          - {see: mesh-no-certs-matched, at: node, as: refusal}
 
   - id: certificate-hostname-mismatch
     title: Controller's hostname is not in its certificate's SANs
     layer: trust
-    headline: Controller certificate's SANs do not include {refusal.host}
+    headline: Controller certificate's SANs do not include {refusal.host,refusal.address.host}
+    resolved-headline: Controller certificate's SANs did not include {refusal.host,refusal.address.host}
     kind: fault
     severity: error
     summary: >-
-      The controller advertises {refusal.host|an address}, but its certificate is valid only for
+      The controller advertises {refusal.host,refusal.address.host|an address}, but its certificate is valid only for
       {refusal.names|other names, if any}.
     cause: Peers reject it, and in 1.4.0 and later the controller refuses to start.
+    resolved-summary: >-
+      The certificate was valid only for {refusal.names|other names, if any}, so peers could not connect to that
+      controller.
     remedy:
-      - case: '{refusal.host|the address} is wrong'
-        repair: Replace it with one of the SANs in `ctrl.options.advertiseAddress` or under `web`, and restart.
+      - case: '{refusal.host,refusal.address.host|the address} is wrong'
+        repair: Change it to one of the SANs, wherever `ctrl.options.advertiseAddress` or `web` has it, and restart.
         command: '@restart ziti-controller'
         run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
-        warning: a member whose address changes is unreachable until it is re-added to the cluster.
+        warning: >-
+          a member whose address changes is unreachable until it is re-added with `zlog rules show recipe-move-member`.
         impact: stop
         member: '{refusal.address.name,refusal.address,node}'
       - case: the address is correct
-        repair: Reissue the certificate with {refusal.host|that address} added to its SANs.
+        repair: Reissue the certificate with {refusal.host,refusal.address.host|that address} added to its SANs.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         impact: stop
@@ -430,5 +469,6 @@ diagnoses:
     explains: [quorum-loss, member-down]
     suppresses: [controller-panic, restart-loop, join-unreachable]
     evidence: [cert-name-mismatch, cert-bad-remote, cluster-peer-not-connected, peer-conn-refused]
+    labels: {peer-cert-wrong-name: the name is not in the SANs}
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-wrong-name, at: node, as: refusal}]}

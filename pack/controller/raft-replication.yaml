@@ -58,16 +58,15 @@ signatures:
         and applied entries are deleted.
       - A member's data directory was restored from backup, in which case its term or index went backward at a restart.
     steps:
-      - check: >-
-          Check whether a `clearing log suffix` message follows, with `from` at or below an index that was already
-          applied.
-        command: '@log ziti-controller | grep ''clearing log suffix'''
-        run-on: the controller's host
-      - repair: If applied entries were deleted, reset this controller and rejoin it.
+      - check: Check whether this controller's data differs from the leader's.
+        command: zlog rules show recipe-compare-clusters
+        expect: no differences if only uncommitted entries were deleted. No repair is needed then.
+      - repair: If it differs, and the leader has the data to keep, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+      - recipe: recipe-confirm-replication
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -81,25 +80,29 @@ signatures:
     severity: error
     when:
       - {msg: clearing log suffix}
+    capture: [from, to]
     meaning: >-
-      Entries `from` through `to` conflicted with the leader's and were deleted. This is harmless if they were
-      uncommitted. Any that were already applied remain in the database, which then silently diverges from the
+      The entries from {from|one index} through {to|the last} conflicted with the leader's, which is harmless if they
+      were uncommitted. Any that were already applied remain in the database, which then silently diverges from the
       leader's.
     resolved-meaning: >-
-      Entries `from` through `to` conflicted with the leader's and were deleted. This was harmless if they were
-      uncommitted. Any that had been applied were not removed from the database.
+      The entries from {from|one index} through {to|the last} conflicted with the leader's, which was harmless if they
+      were uncommitted. Any that had been applied were not removed from the database.
     causes:
       - A former leader had uncommitted writes, in which case `from` is above its highest applied index.
       - >-
         A separately bootstrapped controller joined the cluster, in which case `from` is at or below an index it had
         applied.
     steps:
-      - check: Compare `from` with the highest `index` that the controller applied.
-      - repair: If applied entries were deleted, reset this controller and rejoin it.
+      - check: Check whether this controller's data differs from the leader's.
+        command: zlog rules show recipe-compare-clusters
+        expect: no differences if only uncommitted entries were deleted. No repair is needed then.
+      - repair: If it differs, and the leader has the data to keep, reset this controller and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+      - recipe: recipe-confirm-replication
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -142,15 +145,16 @@ signatures:
     when:
       - {msg: {is: failed to get log}, func: raft.NewRaft}
       - {msg: {is: failed to get log}, func: processLogs}
-    meaning: >-
-      The local log has a gap or is corrupt, so the controller exits. A leader logs the same text harmlessly for a
-      lagging follower, but this message concerns the controller's own files.
+    meaning: The local log has a gap or is corrupt, so the controller exits.
     causes:
       - The `raft.db` file was replaced, truncated or restored without its snapshots.
       - cause: The disk has read errors, or the file is corrupt.
         if: {not-text: [log not found]}
     steps:
-      - check: Check the disk. Do not try to repair the file.
+      - check: Check for disk errors. Do not try to repair the file.
+        command: sudo journalctl -k | grep -i 'i/o error' | tail
+        expect: no output. Otherwise, replace the disk first.
+        run-on: the controller's host
       - check: Check that the other members have a leader.
         command: '@cluster list'
         expect: a leader other than this controller. Do not continue without one.
@@ -160,6 +164,7 @@ signatures:
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+      - recipe: recipe-confirm-replication
     samples:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
@@ -322,7 +327,7 @@ signatures:
       - {msg: is not a voting member}
     unless:
       - {msg: leadership transfer to preferred leader failed}
-    meaning: The transfer was rejected or did not finish in time. The rest of the message gives the reason.
+    meaning: The transfer was rejected or did not finish in time.
     causes:
       - cause: The target did not take over within the election timeout.
         if: {text: [leadership transfer timeout]}
@@ -334,9 +339,19 @@ signatures:
         if: {text: [is not a voting member]}
       - cause: The target is already the leader.
         if: {text: [cannot transfer leadership to itself]}
-    remedy: >-
-      Choose a connected voter from `ziti agent cluster list` and run `ziti agent cluster transfer-leadership <id>`.
-      If the leader is the only voter, add another first.
+    steps:
+      - check: Choose a new leader.
+        command: '@cluster list'
+        expect: another member with VOTER and CONNECTED true. If there is none, start or add one first.
+        run-on: the leader
+      - repair: Transfer leadership to that member.
+        command: '@cluster transfer-leadership {.node-id|its ID in the member list}'
+        run-on: the leader
+        warning: writes fail for a few seconds.
+      - confirm: Confirm that it has taken over.
+        command: '@cluster list'
+        expect: true in its LEADER column.
+        run-on: any member
     samples:
       match:
         - '{"error":"error transferring leadership: leadership transfer timeout","level":"error","msg":"failed to transfer leadership","time":"2026-11-22T19:33:06.328Z"}'

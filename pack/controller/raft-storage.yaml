@@ -95,7 +95,10 @@ signatures:
         confirmed-by: [input/output error, read-only file system]
       - The controller has just logged a shutdown and already closed `raft.db`, which is harmless.
     steps:
-      - repair: Free disk space or repair the volume.
+      - repair: Free disk space or repair the volume, without touching the files in the data directory.
+        command: df -h
+        expect: usage well below 100% on the volume of the data directory.
+        run-on: the controller's host
       - check: Check whether this member failed to restore a snapshot.
         command: '@log ziti-controller | grep ''failed to restore snapshot'''
         expect: no output if no restore failed.
@@ -149,9 +152,8 @@ signatures:
       - {msg: failed to load any existing snapshots}
       - msg: {prefix: failed to open snapshot}
     meaning: >-
-      The snapshot could not be read or applied. A follower may be left with its database closed, applying nothing
-      while still listed as a connected voter. On a leader, `failed to open snapshot` with `failed to send snapshot
-      to` means that it cannot send its own snapshot to a follower.
+      A follower that cannot load a snapshot may be left with its database closed, applying nothing while still listed
+      as connected. A leader that cannot open its snapshot cannot bring a lagging follower up to date.
     causes:
       - cause: The snapshot is corrupt or truncated.
         confirmed-by: [CRC checksum failed, unexpected EOF, 'gzip: invalid header']
@@ -160,10 +162,16 @@ signatures:
         snapshot` messages and the last restore fails.
       - The file named in the error is on a full disk or has the wrong permissions.
     steps:
-      - check: >-
-          Check whether the controller has restarted since the failure, and whether it has logged `restored snapshot`.
+      - check: Check whether the controller has restarted since the failure, or restored a snapshot.
+        command: '@log ziti-controller | grep -E ''starting ziti-controller|(restored?|open) snapshot'' | tail'
+        expect: >-
+          the failure as the last line if it has done neither. A later `restored snapshot` means that it recovered.
+        run-on: the controller's host
       - case: this controller is the leader
-        repair: Transfer leadership or wait for its next snapshot. Its database is unaffected.
+        repair: Transfer leadership, so that another member sends its snapshot. Its database is unaffected.
+        command: '@cluster transfer-leadership'
+        run-on: the controller's host
+        warning: writes fail for a few seconds.
       - case: it has not restarted
         repair: Fix its disk space or permissions and let the leader resend the snapshot.
         warning: do not restart it first, or it will permanently miss changes.
@@ -173,6 +181,7 @@ signatures:
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+      - recipe: recipe-confirm-replication
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -196,19 +205,29 @@ signatures:
       - The disk is failing, which usually also causes I/O errors in the kernel log.
       - This controller's files were copied or restored manually.
     steps:
-      - check: Check the disk and back up the database.
+      - check: Check for disk errors.
+        command: sudo journalctl -k | grep -i 'i/o error' | tail
+        expect: no output. Otherwise, replace the disk first.
+        run-on: the controller's host
+      - recipe: recipe-copy-model
+        with: {node: the controller's host}
       - check: Find the leader.
         command: '@cluster list'
         expect: one leader. Do not continue without one.
         run-on: another member
       - case: this controller is the leader
-        repair: Transfer leadership or wait for the next snapshot to replace the corrupt one.
+        repair: >-
+          Transfer leadership, so that another member sends its snapshot. The next snapshot replaces the corrupt one.
+        command: '@cluster transfer-leadership'
+        run-on: the controller's host
+        warning: writes fail for a few seconds.
       - case: this controller is a follower and keeps logging this
         repair: Reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
         impact: reset
         risky: true
+      - recipe: recipe-confirm-replication
     samples:
       match:
         - '{"computed":"3b1f9a20","file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Open","level":"error","msg":"CRC checksum failed","stored":"9f00e1aa","time":"2026-11-22T20:12:01.902Z"}'

@@ -65,6 +65,7 @@ signatures:
 
   - id: readonly-write-refused
     title: 'Write rejected: cluster is read-only due to a version mismatch'
+    resolved-headline: Writes were rejected while controller versions differed
     category: membership
     severity: error
     when:
@@ -72,13 +73,27 @@ signatures:
       - {msg: "In a readonly state: different versions detected in cluster"}
     meaning: >-
       A connected controller runs a different version, so the change was not saved.
+    resolved-meaning: >-
+      A connected controller ran a different version, so the cluster was read-only. The rejected changes were not saved.
     causes:
       - A rolling upgrade is in progress.
       - One controller was skipped in an upgrade, or was the only one upgraded.
       - A non-member controller with a different version is connected.
-    remedy: >-
-      Compare the `Version` column of `ziti agent cluster list` on every node, upgrade all controllers to the same
-      version, then retry the change.
+    steps:
+      - check: Find the controllers that run an older version.
+        command: '@cluster list'
+        expect: different values in the VERSION column.
+        run-on: the controller's host
+      - recipe: recipe-copy-model
+        with: {node: any member}
+      - repair: Upgrade the older controllers to the newest version in the cluster.
+        warning: do not downgrade; an older version may not read the newer data. Restart one controller at a time.
+      - confirm: Confirm that the versions match, and retry the change.
+        command: '@cluster list'
+        expect: every member connected, with the same version.
+        run-on: the leader
+      - investigate: Repeat any change of yours that was rejected.
+        for: resolved
     samples:
       match:
         - '{"error":"unable to execute command. In a readonly state: different versions detected in cluster","file":"github.com/openziti/ziti/controller/api/responder.go:133","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithError.func1","level":"error","msg":"unhandled error returned to REST API","time":"2026-11-22T19:33:56.880Z","uri":"/edge/management/v1/identities"}'
@@ -109,7 +124,7 @@ signatures:
         expect: true in its CONNECTED column.
         run-on: the leader
       - repair: If the upgraded controller still does not replicate, reset it and rejoin it.
-        command: zlog rules show recipe-rejoin-node
+        command: zlog rules show recipe-rejoin-node --ziti-version {.version|the version that now runs}
         warning: any change that exists only on that controller will be lost. Do not initialize it after the reset.
         risky: true
         last-resort: If the upgraded controller still does not replicate, continue with the full procedure that --verbose shows.
@@ -259,15 +274,15 @@ diagnoses:
     resolved-headline: '{node} and {refusal.peer} ran incompatible OpenZiti versions'
     kind: fault
     severity: error
-    summary: The versions of {node} and {refusal.peer} use different Raft transports.
+    summary: One of them is older than 1.2.1, which changed the Raft transport.
     cause: Raft log entries cannot be replicated between them.
     resolved-summary: >-
       {node} could not replicate to {refusal.peer} while they ran versions with different Raft transports.
     remedy:
       - check: Find the controllers that run a version before 1.2.1.
-        command: '@running-version'
-        expect: each controller's version.
-        run-on: each controller's host
+        command: '@cluster list'
+        expect: the VERSION of each. For one that is not connected, run `ziti version` on its host.
+        run-on: the leader
       - repair: Install the version that the newer controllers run.
         run-on: each of those controllers
         warning: do not downgrade the newer controllers; an older version may not read their data.
@@ -279,7 +294,7 @@ diagnoses:
         member: '{.another}'
         for: any
       - repair: If one has not caught up after a few minutes, reset it and rejoin it.
-        command: zlog rules show recipe-rejoin-node
+        command: zlog rules show recipe-rejoin-node --ziti-version {.version|the version that now runs}
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.
         risky: true
         last-resort: >-
