@@ -16,8 +16,7 @@ signatures:
     capture: [uri]
     harmless-note: >-
       The error `In a readonly state` is expected during a rolling upgrade, until all members run the same version.
-    meaning: >-
-      The client received status 500 `UNHANDLED`. The `uri` field identifies the request and `error` gives the reason.
+    meaning: The controller failed while it handled {uri|the request}, and the client received status 500 `UNHANDLED`.
     causes:
       - id: readonly-state
         cause: The cluster is read-only because its controllers run different versions.
@@ -30,13 +29,14 @@ signatures:
     steps:
       - investigate: Identify the request and the reason from `uri` and `error`.
         for: error-unknown
-      - repair: Finish upgrading all controllers to the same version.
+      - repair: List the members, and upgrade those with an older version, one at a time.
         command: '@cluster list'
+        expect: the same version in every row once the upgrade is complete.
         run-on: the controller's host
         for: readonly-state
       - check: If the error involves the database or disk space, check the disk.
         command: df -h
-        expect: free space on the database's file system.
+        expect: free space on the database's file system. Otherwise, move old logs off it or enlarge it.
         run-on: the controller's host
         for: database-not-open
       - repair: If one request fails repeatedly, fix the client or script that sends it.
@@ -156,8 +156,12 @@ signatures:
       - A load balancer has no session affinity, causing random failures whenever it has several controllers behind it.
       - The controller restarted during authentication, causing a single failure just after startup.
       - cause: The user took more than ten minutes to log in, so the controller discarded the request.
-    remedy: >-
-      Log in again. If there is a load balancer, enable session affinity by source address and keep TLS passthrough.
+    steps:
+      - case: a load balancer spreads clients over several controllers
+        repair: Enable session affinity by source address there, and keep TLS passthrough.
+      - case: otherwise
+        repair: Have the user start a new login, and finish it within ten minutes.
+      - confirm: Confirm that several logins in a row succeed.
     samples:
       match:
         - '{"error":"request not found","file":"github.com/openziti/ziti/controller/oidc_auth/login.go:120","func":"github.com/openziti/ziti/controller/oidc_auth.(*login).authenticate","level":"error","msg":"could not load auth request","time":"2026-11-22T20:00:39.842Z"}'
@@ -177,8 +181,7 @@ signatures:
       - {msg: 'failed enrollment, no matching CA found'}
     capture: [method, caCheckCount, intermediateCount]
     meaning: >-
-      The device's certificate does not chain to any CA that allows auto-enrollment. `caCheckCount` is the number of
-      such CAs.
+      The device's certificate does not chain to any CA that allows auto-enrollment, so the device got no identity.
     causes:
       - cause: The CA is unverified or has auto-enrollment disabled.
         check: '`caCheckCount` is 0, or `ziti edge list cas` shows no V or A flag.'
@@ -255,12 +258,19 @@ signatures:
       - The address changed and the certificate was not reissued.
       - The certificate was renewed without that SAN.
     steps:
-      - case: the host is wrong
-        repair: Set `edge.api.address` and the matching `address` under `web` to a name in the SANs.
+      - check: List the SANs of the server certificate, whose path is `server_cert` in the configuration.
+        command: sudo openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
+        expect: the names that `edge.api.address` may use.
+        run-on: the controller's host
+      - case: clients use one of those SANs
+        repair: Set the host in `edge.api.address` and in the matching `address` under `web` to that name.
+      - case: clients use one of those SANs
+        recipe: recipe-restart-controller
       - case: otherwise
-        repair: Reissue the server certificate with the existing SANs plus that host.
+        repair: Reissue the server certificate with the existing SANs plus the host in the error.
         command: zlog rules show recipe-controller-certificate
         warning: keep the same CA, the other SANs and the SPIFFE ID, or peers and clients will reject the certificate.
+      - confirm: Confirm that creating an identity or router now returns an enrollment token.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'
@@ -284,8 +294,9 @@ signatures:
       - cause: The cluster had no leader, or the database rejected the write.
         check: read the `error` field.
     steps:
-      - repair: Resolve the reported error. In a cluster, start by checking for a leader.
+      - check: In a cluster, check that there is a leader to save the lockout.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
       - check: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
       - repair: Authenticate to the management API and copy `token` from the response.

@@ -5,6 +5,7 @@ signatures:
   - id: login-cert-not-trusted
     aliases: [cert-auth-no-authenticator]
     title: Controller does not trust the client certificate
+    resolved-headline: Controller did not trust a client certificate
     category: access
     severity: error
     program: controller
@@ -21,6 +22,9 @@ signatures:
     retried: {limit: 10m}
     meaning: >-
       The certificate does not chain to any CA that is verified and enabled for authentication, so the client got no API
+      session.
+    resolved-meaning: >-
+      The certificate did not chain to any CA that was verified and enabled for authentication, so the client got no API
       session.
     causes:
       - cause: The identity file is for a different network, or the controller was reinstalled after enrollment.
@@ -49,7 +53,9 @@ signatures:
         run-on: the device
       - check: Look for that issuer among the third-party CAs.
         command: ziti edge list cas
-        expect: the flags V (verified) and E (authentication enabled).
+        expect: >-
+          the flags V (verified) and E (authentication enabled) if it is trusted. A network's own signing CA is not
+          listed.
       - case: E is missing
         repair: Enable the CA.
         command: ziti edge update ca {.name|the CA name} --auth
@@ -82,6 +88,7 @@ signatures:
 
   - id: login-cert-unknown
     title: 'Certificate authentication failed: authenticator not found'
+    resolved-headline: "Controller did not recognize a client's certificate: authenticator not found"
     category: access
     severity: warning
     program: controller
@@ -93,9 +100,7 @@ signatures:
       This is expected after an identity is deliberately deleted, because the device retries for as long as it has the
       identity file.
     retried: {limit: 10m, subject: [fingerprint]}
-    meaning: >-
-      The certificate is trusted, but this controller knows no identity that has it. `fingerprint` is its SHA-1 hash, in lower
-      case without colons.
+    meaning: The certificate is trusted, but this controller knows no identity that has it, so it issues no API session.
     resolved-meaning: >-
       The certificate was trusted, but this controller knew no identity that had it, so it issued no API session.
     causes:
@@ -113,14 +118,14 @@ signatures:
       - check: Look up the fingerprint and check whether the identity still exists.
         command: |-
           ziti edge list authenticators 'certFingerprint="{fingerprint}"'
-          ziti edge list identities 'name="{.name}"'
+          ziti edge list identities 'name="{.identity}"'
         expect: no authenticator, and no identity either if it was deleted.
       - case: the identity exists
-        repair: >-
-          Create a one-day token to re-enroll the device, which keeps its attributes and policies. On
-          `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments 'identity="<identity-id>"'`
-          and remove it with `ziti edge delete enrollment <id>`.
+        repair: Create a one-day token to re-enroll the device, which keeps its attributes and policies.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o new.jwt
+        expect: >-
+          new.jwt. On `ENROLLMENT_EXISTS`, find this identity's unused enrollment with `ziti edge list enrollments`,
+          remove it with `ziti edge delete enrollment <id>`, and retry.
         warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
         risky: true
       - case: the identity exists
@@ -132,7 +137,7 @@ signatures:
         warning: the file holds the only copy of the identity's private key. Keep it if a database restore is possible.
       - case: the identity was deleted by mistake
         repair: Recreate it. It gets a new ID, so update any policies that referenced it directly.
-        command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o new.jwt
+        command: ziti edge create identity {.name|a name for the identity} -a {.attributes|its role attributes} -o new.jwt
       - case: the identity was deleted by mistake
         recipe: recipe-use-identity-token
         with: {host: the device}
@@ -167,18 +172,20 @@ signatures:
       - failed to find identity by externalId # controller/model/authenticator_mod_cert.go
     capture: [externalId, changeContext]
     retried: {limit: 10m, subject: [externalId]}
-    meaning: No identity has the external ID extracted from this third-party CA certificate.
+    meaning: >-
+      A third-party CA issued the certificate, and the controller matches that CA's certificates to identities by
+      external ID. No identity has {externalId|the ID in this certificate}.
     causes:
       - cause: The identity has not been created or enrolled.
         check: look for the user or device in `ziti edge list identities`.
       - cause: The CA's external ID claim extracts the wrong part of the certificate.
         check: the logged `externalId` has an unexpected format. Review the claim in `ziti edge list cas -j`.
     steps:
-      - check: >-
-          Compare the logged external ID with those you assigned. If the format differs, review the CA's external ID
-          claim.
+      - check: Check which part of a certificate the CA takes as the external ID.
         command: ziti edge list cas -j
-        expect: an `externalIdClaim` that selects the intended part of the certificate.
+        expect: >-
+          an `externalIdClaim` that selects the part that identifies a device. Otherwise, do not assign this ID; `zlog
+          rules show login-cert-external-id-not-in-certificate` shows how to correct the claim.
       - case: the identity exists
         repair: Set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
@@ -187,7 +194,7 @@ signatures:
           and its old external ID stops working.
       - case: the identity does not exist
         repair: Create it.
-        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
+        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes|its role attributes}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
@@ -229,7 +236,9 @@ signatures:
         repair: Reissue the certificates with the required field.
       - case: the claim is wrong
         repair: Correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
-        command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
+        command: |-
+          ziti edge update ca {.name|the CA name} --location {.location|COMMON_NAME or SAN_URI or SAN_EMAIL} \
+            --matcher {.matcher|ALL or PREFIX or SUFFIX or SCHEME} --parser {.parser|NONE or SPLIT}
         warning: >-
           this locks out every device of the CA whose identity does not have the external ID that the new claim yields,
           including devices that now authenticate by fingerprint.
@@ -237,6 +246,7 @@ signatures:
 
   - id: login-cert-expired
     title: 'Authentication failed: client certificate has expired'
+    resolved-headline: Authentication failed because a client certificate had expired
     category: access
     severity: error
     program: controller
@@ -247,6 +257,8 @@ signatures:
     meaning: >-
       The device's certificate is outside its validity period, and its auth policy does not allow expired
       certificates.
+    resolved-meaning: >-
+      The device's certificate was outside its validity period, and its auth policy did not allow expired certificates.
     causes:
       - cause: The device was offline, or its client did not renew the certificate in time.
         check: only one device is affected. Run `openssl x509 -in cert.pem -noout -dates`.
@@ -258,18 +270,22 @@ signatures:
       - check: Check who issued the certificate.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
         expect: '`1st Party` (1.6.1 and later) is true if the controller did, and false for a third-party CA.'
-      - case: the controller's clock is wrong
+      - case: '`date -u` shows the wrong time on the controller'
         repair: Set the controller's time with NTP.
         command: sudo timedatectl set-ntp true
         run-on: the controller's host
         warning: a large clock jump can invalidate API sessions on this host.
         for: clock-wrong
-      - case: a third-party CA issued it
-        repair: >-
-          Reissue it there. If the CA matches devices by external ID, replace `id.cert` in the identity file. Otherwise,
-          create an enrollment, download its token from the console, and on the device run
-          `ziti edge enroll <token-file> --cert <cert> --key <key>`.
+      - case: a third-party CA issued it, and that CA has an `externalIdClaim` in `ziti edge list cas -j`
+        repair: Have the CA reissue it for the same key, replace `id.cert` in the identity file, and restart the client.
+      - case: any other third-party CA issued it
+        repair: Have the CA reissue it. Create an enrollment, and download its token from the console as new.jwt.
         command: ziti edge create enrollment ottca {identityId} {.ca|the name of the CA}
+        risky: true
+      - case: any other third-party CA issued it
+        repair: Enroll with the new certificate, and give the client the resulting new.json as its identity file.
+        command: ziti edge enroll new.jwt --cert {.cert|the new certificate file} --key {.key|its key file}
+        run-on: the device
         risky: true
       - case: you can access the device
         repair: >-
@@ -320,8 +336,13 @@ signatures:
       - check: Check that the router is online, which confirms that its certificate is known.
         command: ziti edge list edge-routers 'true limit none'
         expect: true in the ONLINE column.
-      - check: If the router is offline, review its log.
-      - repair: If it is online, point devices directly at the controller instead of the API proxy.
+      - case: the router is offline
+        check: Find out why from its log.
+        command: '@log ziti-router | zlog'
+        run-on: the router's host
+      - case: otherwise
+        repair: >-
+          Bypass the proxy: put the controller's address in `ztAPI` in each identity file, and restart the clients.
 
   - id: login-cert-owner-missing
     title: Certificate authenticator is invalid or has no identity
@@ -343,15 +364,16 @@ signatures:
         cause: The identity exists, but its authenticator is not stored as a certificate authenticator.
         if: {text: [failed to convert authenticator]}
     steps:
-      - check: Look up the authenticator. The request fails if its identity no longer exists.
-        command: ziti edge list authenticators 'certFingerprint="{fingerprint}"' -j
-      - investigate: Run a read-only integrity check to find other inconsistencies.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - repair: >-
-          If the identity no longer exists, recreate it with its attributes and enroll the device. It gets a new ID,
-          so update any policies that referenced it directly.
-        command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
+      - recipe: recipe-repair-integrity
+      - case: the identity no longer exists
+        repair: Recreate it. It gets a new ID, so update any policies that referenced it directly.
+        command: ziti edge create identity {.name|a name for the identity} -a {.attributes|its role attributes} -o new.jwt
         for: not wrong-type
+      - case: the identity still exists
+        repair: Create a one-day enrollment token for it.
+        command: ziti edge create enrollment ott {identityId} -d 1440 -o new.jwt
+      - recipe: recipe-use-identity-token
+        with: {host: the device}
 
   - id: own-cas-not-refreshed
     title: Controller failed to refresh its third-party CAs

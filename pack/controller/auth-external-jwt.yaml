@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: idp-login-not-allowed
     title: Auth policy does not allow this external JWT signer
+    resolved-headline: An auth policy did not allow an external JWT signer
     category: access
     severity: error
     program: controller
@@ -16,6 +17,7 @@ signatures:
       - {text: enrollAuthPolicyId} # a rejected signer update, not a rejected token
     capture: [identityId, authPolicyId, extJwtSignerId, issuer]
     meaning: The token is valid and matches an identity, but that identity's auth policy does not accept it.
+    resolved-meaning: The token was valid and matched an identity, but that identity's auth policy did not accept it.
     causes:
       - cause: The policy allows only certificates or passwords for primary authentication.
         confirmed-by: [primary external jwt authentication on auth policy is disabled]
@@ -31,7 +33,15 @@ signatures:
       - check: Review the identity's auth policy.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
         expect: the methods that it allows under `primary`, and any required signer under `secondary`.
-      - repair: Add this signer to the policy's allowed signers, or use a provider that the policy lists.
+      - case: to keep the policy's signers
+        repair: Have the user log in at a provider that the policy lists.
+        for: allowed-signers-does
+      - case: to allow this signer for everyone with this policy
+        repair: Add it to the policy's allowed signers. Repeat the flag for each ID that `allowedSigners` already has.
+        command: |-
+          ziti edge update auth-policy {authPolicyId} \
+            --primary-ext-jwt-allowed-signers {.allowed-id|an ID that is already allowed} \
+            --primary-ext-jwt-allowed-signers {extJwtSignerId|the ID of this signer}
         warning: this affects every identity with the policy. The CLI replaces the list, so repeat its signers.
         for: allowed-signers-does
         risky: true
@@ -41,7 +51,7 @@ signatures:
         for: not secondary-external-jwt or allowed-signers-does
       - case: to allow this provider for one user
         repair: Assign a policy that allows it.
-        command: ziti edge update identity {identityId} -P {.policy|the policy name}
+        command: ziti edge update identity {identityId} -P {.replacement|the name of that policy}
         warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
         risky: true
       - case: to allow it for everyone with this policy
@@ -57,6 +67,7 @@ signatures:
   - id: idp-login-unexplained
     aliases: [ext-jwt-failed]
     title: 'External JWT authentication failed: no valid token'
+    resolved-headline: Controller rejected an identity provider's tokens
     category: access
     severity: warning
     program: controller
@@ -76,6 +87,7 @@ signatures:
       - {when: {msg: see the following log messages}}
       - {times: 200, in: 1h}
     meaning: The controller rejected every JWT in the request. This message names neither the user nor the reason.
+    resolved-meaning: The controller rejected every JWT in those requests, and logged neither the user nor the reason.
     causes:
       - cause: The token expired, or the clocks are skewed.
         check: the same user authenticates successfully moments later.
@@ -92,21 +104,25 @@ signatures:
         check: run `ziti edge list auth-policies`.
         after: [write-authentication-policy]
     steps:
-      - check: Get a token for an affected user from the provider's token preview or the application, and decode it.
-        command: printf %s {.token|the JWT from the provider} | cut -d. -f2 | tr '_-' '/+' | base64 -d 2>/dev/null
-        expect: JSON with `iss`, `aud` and a future `exp`.
-      - check: Compare the token's issuer, audience and identity claim with the signer.
-        command: ziti edge list ext-jwt-signers -j
-        expect: the same `issuer` and `audience`, and a `claimsProperty` that the token has.
-      - case: one differs
-        repair: Correct it at the provider or in the signer.
+      - recipe: recipe-compare-token
+      - case: the token has expired, or lacks a claim or audience that it should have
+        repair: Add anything missing at the provider, and log in there again.
+      - case: a setting of the signer is wrong
+        recipe: recipe-correct-signer
       - case: valid tokens fail intermittently and several signers share signing keys
         repair: Upgrade the controllers to 2.1.0 or later.
         versions: '>=2.0 <2.1'
       - case: all users are affected
-        check: Check that the controller can reach the provider and whether the signer changed.
+        check: Test the signer's `jwksEndpoint`.
+        command: '@curl -v {.jwks-url|the JWKS URL}'
+        expect: JSON with a `keys` list. Otherwise, restore this host's access to the provider.
+        run-on: the controller's host
       - case: otherwise
-        check: Check that an identity has the user's external ID and that its auth policy allows the signer.
+        check: Look up the user's identity by the value of the claim in `claimsProperty`.
+        command: ziti edge list identities 'externalId="{.claim-value|the value of that claim}"'
+        expect: >-
+          one row. Without one, follow `zlog rules show idp-login-identity-unknown`. With one, check its auth policy as
+          in `zlog rules show idp-login-not-allowed`.
     see-also: >-
       In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
       with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
@@ -116,6 +132,7 @@ signatures:
   - id: idp-login-refused
     aliases: [ext-jwt-failed]
     title: External JWT authentication failed
+    resolved-headline: Controller rejected an identity provider's token
     category: access
     severity: error
     program: controller
@@ -133,6 +150,7 @@ signatures:
     retried: {}
     meaning: >-
       The client presented a token from an identity provider, but the controller rejected it and issued no API session.
+    resolved-meaning: The client presented a token from an identity provider, but got no API session for it.
     causes:
       - id: no-identity
         cause: No identity has the user's external ID.
@@ -163,8 +181,6 @@ signatures:
         confirmed-by: [token is expired, used before issued]
       - {id: key-unknown, if: {text: [token is unverifiable]}}
     steps:
-      - investigate: Find the reason in the `error` field.
-        for: error-unknown
       - check: >-
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
@@ -192,14 +208,12 @@ signatures:
         repair: Add it at the identity provider.
         for: not no-identity or signer-not-allowed or key-unknown
       - case: the signer's settings are wrong
-        repair: Correct them using the options in `--help`.
-        command: ziti edge update ext-jwt-signer --help
-        warning: >-
-          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
-          locked out until it recovers.
+        recipe: recipe-correct-signer
+        with: {signer: '{extJwtSignerId}'}
 
   - id: idp-login-identity-unknown
     title: 'Authentication failed: no matching identity'
+    resolved-headline: Authentication failed because no identity matched the user
     category: access
     severity: error
     program: controller
@@ -240,9 +254,13 @@ signatures:
         command: ziti edge list identities 'true limit none'
         expect: no identity with the logged ID.
         for: by-id
+      - check: Look for an identity that belongs to this user.
+        command: ziti edge list identities 'name contains "{.user|part of the name}"' -j
+        expect: none, or one whose `externalId` is not {externalId|the logged one}.
+        for: not by-id
       - case: the user has no identity
-        repair: Create one.
-        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}'
+        repair: Create one, with the role attributes that its services' policies require.
+        command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes|those attributes}
         warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
         for: not internal-id
       - case: the user has an identity, and other users are not affected
@@ -252,7 +270,7 @@ signatures:
         for: not internal-id
       - case: all users are affected
         repair: Have the signer match the right claim against external IDs.
-        command: ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} -c {.claim} -x
+        command: ziti edge update ext-jwt-signer {.signer,extJwtSignerId|the signer name} -c {.claim|that claim, such as email} -x
         warning: >-
           users matched by the old claim or by internal ID are locked out. This also clears the signer's cached keys
           and, in 2.x, its tags.
@@ -286,6 +304,7 @@ signatures:
 
   - id: idp-keys-not-fetched
     title: Controller cannot load the identity provider's JWKS
+    resolved-headline: Controller could not load the identity provider's JWKS
     category: access
     severity: error
     program: controller
@@ -312,13 +331,14 @@ signatures:
         headline: 'Controller cannot connect to identity provider {servers} to load its JWKS: {error}'
         check: request the JWKS URL with `curl` on the controller's host.
         confirmed-by: [dial tcp, no such host, Client.Timeout, context deadline exceeded]
+        if: {not-text: [could not parse JWKS keys]}
       - cause: The provider's TLS certificate is not trusted by the system CA store on the controller's host.
         confirmed-by: [unknown authority]
-        if: {state: tls-fails}
+        if: {not-text: [could not parse JWKS keys], state: tls-fails}
       - cause: The `jwksEndpoint` URL returns an error or a web page.
         check: run `ziti edge list ext-jwt-signers -j`.
         confirmed-by: [status code was not 200 OK, invalid content type]
-        if: {state: response-fails}
+        if: {not-text: [could not parse JWKS keys], state: response-fails}
       - id: not-permitted
         cause: The `edge.externalJwtSigners.jwksFetch` settings (1.6.20 or 2.0.3 and later) block the address.
         if: {text: [is not permitted]}
@@ -331,7 +351,8 @@ signatures:
     steps:
       - check: Test the JWKS endpoint.
         command: '@curl -v {jwksEndpoint|the JWKS URL}'
-        expect: JSON with a `keys` list.
+        expect: >-
+          JSON with a `keys` list if it works. A timeout points to a firewall or the provider, and a 404 to the URL.
         run-on: the controller's host
         warning: do not restart the controller until this works; that clears its cached keys.
         for: not did-not-parse or illegal-base64-data
@@ -346,7 +367,9 @@ signatures:
           and 2.0.3 ignore `HTTPS_PROXY`.
         for: [not not-permitted or did-not-parse or illegal-base64-data-2, connect-fails]
         risky: true
-      - repair: Add the provider's CA to the system trust store, then restart the controller.
+      - repair: >-
+          Add the provider's CA to the system trust store, then restart the controller. On Debian or Ubuntu, put its
+          .crt file in /usr/local/share/ca-certificates and run `sudo update-ca-certificates`.
         run-on: the controller's host
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
@@ -359,11 +382,12 @@ signatures:
           do not create or replace `allowedHostnames`; it blocks every provider that it omits. Restarting interrupts
           logins and new dials through this controller. In a cluster, restart one at a time.
         for: not-permitted
-      - repair: Configure the signer with the provider's signing certificate in PEM format.
+      - repair: Save the provider's signing certificate as provider.pem, and give it to the signer.
+        command: ziti edge update ext-jwt-signer {extJwtSignerName,tokenIssuerName,name|the signer name} --cert-pem "$(cat provider.pem)"
         for: did-not-parse
       - prevent: >-
-          Upgrade the controller, or configure the signer with the provider's signing certificate instead of a JWKS
-          endpoint.
+          Upgrade the controller to 1.1.14 or later. If that is impossible or does not help, configure the signer with
+          the provider's signing certificate instead of a JWKS endpoint.
         warning: with a static certificate, users are locked out when the provider rotates its key.
         for: illegal-base64-data
       - confirm: Confirm the fix by logging in through the identity provider.
@@ -447,7 +471,9 @@ signatures:
       - cause: The signer was deleted or never created.
         check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - check: Compare `issuer` with each signer's, including any trailing slash. `knownIssuers` lists them, if logged.
+      - check: Compare the token's issuer ({issuer|its iss claim}) with each signer's.
+        command: ziti edge list ext-jwt-signers -j
+        expect: no exact match. Look for an `issuer` that differs only by a trailing slash, scheme or letter case.
       - case: the signer's issuer has a typo
         repair: Set it to the logged value.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -l {.issuer}
@@ -455,8 +481,13 @@ signatures:
           use only your own provider's issuer, because its tokens will grant network access. Tokens from the old
           issuer stop working by the next controller restart. In 2.x, the update clears the signer's tags.
       - case: the issuer is your provider and has no signer
-        repair: Create one using the options in `--help`.
-        command: ziti edge create ext-jwt-signer --help
+        repair: Create one. For browser logins, also give it `--client-id` and `--external-auth-url`.
+        command: |-
+          ziti edge create ext-jwt-signer {.signer|a name for the signer} {.issuer} \
+            --jwks-endpoint {.url|the JWKS endpoint of the provider} --audience {.audience}
+        warning: its tokens will grant network access, so never use another application's audience.
+      - case: otherwise
+        repair: Have the user log in at your own provider and tenant.
     see-also: >-
       In 2.0 and later, only enrollment logs this message. Authentication with an unknown issuer logs `none of which
       were valid`.
@@ -515,6 +546,7 @@ signatures:
   - id: idp-token-audience-wrong
     aliases: [ext-jwt-failed]
     title: 'External JWT authentication failed: audience mismatch'
+    resolved-headline: "Controller rejected an identity provider's tokens: audience mismatch"
     category: access
     severity: error
     program: controller
@@ -530,9 +562,12 @@ signatures:
     meaning: >-
       The external JWT signer expects the audience {expectedAudience,audience|in its configuration}, but the token's
       `aud` claim does not list it.
+    resolved-meaning: >-
+      The external JWT signer expected the audience {expectedAudience,audience|in its configuration}, but the tokens'
+      `aud` claim did not list it, so those users could not log in.
     causes:
       - cause: The signer's audience does not match the provider's client ID or API name.
-        check: compare the token's `aud` claim with the signer's audience.
+        check: after `no audiences matched the expected audience`, compare the token's `aud` claim with the signer's.
       - cause: The client sends the ID token instead of the access token, or vice versa.
         check: look at `targetToken` in `ziti edge list ext-jwt-signers -j`.
     steps:
@@ -552,12 +587,16 @@ signatures:
           this affects every user of the signer. Never use another application's audience, because its tokens would
           then be accepted too. In 2.x, the update clears the signer's tags.
       - case: clients send the wrong token
-        repair: Set the target token to ACCESS or ID.
-        command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} --target-token {.access|ACCESS or ID}
+        repair: Make them send the one that has the audience.
+        command: ziti edge update ext-jwt-signer {extJwtSignerId,externalJwtSignerId,tokenIssuerName|the signer name} --target-token {.target|ACCESS or ID}
         warning: >-
           a wrong value locks out every user of the signer once their clients refresh it. In 2.x, the update clears
           the signer's tags.
         versions: '>=1.4'
+      - prevent: >-
+          Keep {expectedAudience,audience|the signer's audience} in the tokens' audience whenever you change the
+          application at the identity provider, and test a login afterward.
+        for: resolved
     see-also: >-
       In 2.0 and later, enrollment and secondary JWT checks log the mismatch, but failed primary authentication gives
       no reason.

@@ -33,24 +33,20 @@ signatures:
       - {id: claims, if: {text: [token claim verification failed]}}
       - {id: no-error, if: {text: [encountered a candidate but]}}
     steps:
-      - investigate: Read the `error` field, and look for a nearby `identity not found by externalId` message.
-        for: not no-error
+      - recipe: recipe-compare-token
+        if: {unknown: externalid}
       - case: the token has expired
         repair: Ask the user to log in at the provider again.
         for: not claims
-      - case: that message appears
-        repair: Set the identity's external ID to the claim ID in `error`.
+      - case: the user's identity should have the external ID {externalid|in the error}
+        repair: Set it.
         command: ziti edge update identity {.name|the identity name} -x {externalid|the external ID}
         warning: >-
           verify who owns this ID; they gain this identity's access. A device whose certificate maps to the old external
           ID is locked out.
         if: {known: externalid}
-      - case: all users are affected
-        repair: Correct the signer using the options in `--help`.
-        command: ziti edge update ext-jwt-signer --help
-        warning: >-
-          this clears the signer's cached keys and tags. All its users are locked out for as long as the provider is
-          unreachable.
+      - case: all users are affected, because a setting of the signer is wrong
+        recipe: recipe-correct-signer
 
   - id: second-factor-of-another-person
     title: 'Secondary JWT authentication failed: identity mismatch'
@@ -112,9 +108,9 @@ signatures:
         command: '@cluster list'
         expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
-      - repair: Restart the peer identified in the message so that it republishes its certificate.
+      - repair: Restart that controller, so that it republishes its certificate.
         command: '@restart ziti-controller'
-        run-on: the controller named in the record
+        run-on: '{name,id|the peer that the message names}'
         warning: >-
           restart only one controller at a time, and only while there is a leader. Authentication and new connections
           through it pause until it is back.
@@ -124,6 +120,7 @@ signatures:
       - repair: Fix the database problem reported in `error`, then restart the controller that logged it.
         warning: authentication and new connections through this controller pause during the restart.
         for: not no-certificates-found
+      - confirm: Confirm that a client that logged in through the peer can use this controller without logging in again.
     see-also: >-
       Peers do not learn a renewed certificate until its controller restarts, and routers then log `public key not
       found`. This is a known bug, openziti/ziti#4116 (open).
@@ -145,9 +142,7 @@ signatures:
       - {when: {text: expired}}
       - {when: {text: revoked}}
     retried: {limit: 10m}
-    meaning: >-
-      The reason is in the `oidc_error` values of the message, which is not in JSON format and does not identify the
-      client.
+    meaning: A client's login or token refresh failed, so it got no new token. The message does not identify the client.
     causes:
       - cause: The client's refresh token had expired or been revoked, so the client must re-authenticate.
         check: a successful authentication follows a single error.
@@ -164,9 +159,9 @@ signatures:
         check: review the controller's `web` configuration.
         if: {not-text: [request error oidc_error, client not found, missing redirect_uri]}
     steps:
-      - investigate: >-
-          Read the reason in the message. An expired or revoked token needs no action, because the client
-          re-authenticates.
+      - repair: >-
+          If a client stays disconnected, restart it so that it logs in again. After an expired or revoked token, a
+          client normally does that automatically.
       - repair: >-
           If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` option under `web`,
           then restart the controllers one at a time.
@@ -176,6 +171,7 @@ signatures:
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`.
         for: redirect-uri
+      - confirm: Confirm that the affected client can log in and list its services.
 
   - id: oidc-name-not-served
     title: Controller does not serve OIDC for a hostname
@@ -200,12 +196,14 @@ signatures:
         cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
         if: {text: [not covered by any active server certificate SAN]}
     steps:
-      - check: Check whether OIDC discovery returns 404 for the hostname that clients use.
-        command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
-        expect: 404 while the hostname is not served, and 200 afterward.
-      - repair: >-
-          Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, keeping the other
-          entries, then restart the controllers one at a time.
+      - repair: Add the hostnames that clients use to the `edge-oidc` API under `web`, keeping its other options.
+        write: |
+          - binding: edge-oidc
+            options:
+              allowedHostnames: [<hostname>]
+        run-on: each controller's host
+        for: not not-covered
+      - repair: Restart the controllers one at a time.
         command: '@restart ziti-controller'
         run-on: each controller's host
         warning: authentication and new connections through each controller pause while it restarts.
@@ -219,6 +217,9 @@ signatures:
         warning: authentication and new connections through this controller pause during the restart.
         impact: stop
         for: not-covered
+      - confirm: Confirm that OIDC discovery works for the hostname that clients use.
+        command: '@curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1'
+        expect: status 200. A 404 means that the hostname is still not served.
     see-also: >-
       The controller does not log the 404 responses. In 2.0, authentication through a wildcard hostname fails silently
       (openziti/ziti#3891, fixed in 2.1.0-pre1).
@@ -240,11 +241,12 @@ signatures:
         check: read the `publicKeyType` field.
     steps:
       - repair: >-
-          Reissue the certificate with the same SANs and an RSA key or a 256-, 384- or 521-bit elliptic-curve key,
-          then restart that controller so that its peers learn it.
-        run-on: the controller named in `subject`
+          Reissue the certificate of {subject|that peer} with a new RSA key, or a 256-, 384- or 521-bit elliptic-curve
+          key. In this procedure, treat the old key as lost.
+        command: zlog rules show recipe-controller-certificate
         warning: >-
           keep the same CA, SANs and SPIFFE ID, or peers will reject it. Back up the old certificate and key first.
+      - confirm: Confirm that the controller has stopped logging this message.
 
   - id: oidc-revocation-lost
     aliases: [revocation-dropped]
@@ -270,23 +272,25 @@ signatures:
         confirmed-by: [queue full]
       - {id: queue-full, if: {text: [queue full]}}
     steps:
-      - check: Check for a cluster leader, and restore one first if there is none.
+      - check: In a cluster, check that there is a leader to save the revocations.
         command: '@cluster list'
-        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
+        expect: one leader, and every voter connected.
         run-on: the controller's host
+      - repair: If there is no leader, start the disconnected voters, or restore the network to them.
       - repair: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
         versions: '>=2.0'
         for: queue-full
         risky: true
-      - investigate: Find out whether any identity's tokens may have been stolen, for example from a lost device.
-      - repair: If you suspect that tokens were stolen, revoke all of that identity's sessions.
+      - repair: If an identity's tokens may have been stolen, for example from a lost device, revoke all its sessions.
         command: ziti edge create revocation identity {.identityid|the identity ID}
         warning: >-
           this disconnects the identity's clients until they re-authenticate. To block access, you must also disable
           the identity.
         versions: '>=2.0'
         risky: true
+        for: any
+      - confirm: Confirm that the controller has stopped logging this message.
 
   - id: oidc-certificate-does-not-fit-session
     aliases: [oidc-pop-failed, api-token-refused]
@@ -312,15 +316,13 @@ signatures:
         cause: A proxy in front of the controller terminates TLS.
         check: all clients fail, and they do not see the controller's own certificate.
         if: {text: [no client certificate presented]}
-      - cause: >-
-          The client presented a different certificate from the one that it authenticated with, as it does after a
-          renewal.
+      - cause: The client sends its token without the certificate that it authenticated with.
         check: other clients succeed through the same address.
         if: {text: [no client certificate presented]}
       - cause: The client renewed its certificate, or its token was copied to another host.
         check: only one `fingerprint` is affected, and re-authenticating fixes it.
         if: {text: [does not match any bound fingerprint]}
-      - cause: The certificate does not chain to a CA that the controller currently trusts.
+      - cause: The certificate that the client presented has expired.
         if: {text: [is expired]}
       - id: not-issued-by
         cause: The issuing CA was removed or disabled.
@@ -328,7 +330,7 @@ signatures:
         if: {text: [not issued by a trusted CA]}
       - {id: identity-expired, if: {text: [client certificate is expired]}}
     steps:
-      - repair: Re-authenticate the client, which is enough after a certificate renewal.
+      - repair: Restart the client so that it re-authenticates, which is enough after a certificate renewal.
         run-on: the device
       - check: If all clients fail, check that their address presents the controller's own certificate.
         command: '@inspect-certificate {.host} {.port}'
@@ -341,7 +343,9 @@ signatures:
         for: no-client-certificate
       - check: Check whether the CA was deliberately removed or disabled.
         command: ziti edge list cas
-        expect: the flags V (verified) and E (authentication enabled) on a CA that is in use.
+        expect: >-
+          the flags V (verified) and E (authentication enabled) on a CA that is in use. Otherwise, follow `zlog rules
+          show login-cert-not-trusted`.
         for: not-issued-by
       - repair: Replace the identity's expired certificate.
         command: zlog rules show login-cert-expired

@@ -5,6 +5,7 @@ signatures:
   - id: login-wrong-password
     aliases: [invalid-auth]
     title: 'Authentication failed: password does not match'
+    resolved-headline: Logins failed with a wrong password
     category: access
     severity: error
     program: controller
@@ -49,7 +50,7 @@ signatures:
     capture: [username]
     harmless-note: This is expected when scanners guess usernames on a public API.
     retried: {limit: 10m, subject: [username], noise: 20}
-    meaning: No authenticator on this network has that username. The `error` field is always null for this message.
+    meaning: This controller has no password login for {username|that username}, so no password can succeed.
     causes:
       - cause: The username is misspelled or belongs to a different network.
         check: look for it in `ziti edge list authenticators 'method="updb" limit none'`.
@@ -63,14 +64,20 @@ signatures:
       - check: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
         expect: no row with exactly the logged username. Look for a similar spelling.
-      - repair: If the identity should have a password but has none, create one.
-        command: ziti edge create authenticator updb {.identity} {.new-username|the username}
-      - check: If even `admin` is unknown, check the startup log to find out why the database is empty.
+      - case: even `admin` is unknown
+        check: Find out why the database is empty.
+        command: '@log ziti-controller | zlog'
         run-on: the controller's host
         warning: do not initialize this controller if the network has others. That would bootstrap a second cluster.
+      - case: the username is misspelled
+        repair: Log in with the listed spelling, and correct any script that uses the wrong one.
+      - case: the identity should have a password but has none
+        repair: Create one.
+        command: ziti edge create authenticator updb {.identity} {.new-username|the username}
 
   - id: login-locked-after-failures
     title: 'Identity locked out: max password attempts exceeded'
+    resolved-headline: An identity was locked out after too many password attempts
     category: access
     severity: error
     program: controller
@@ -82,6 +89,8 @@ signatures:
     meaning: >-
       The controller disabled the identity and terminated its sessions, interrupting active services. The lockout
       lasts as long as the auth policy specifies, and the default of 0 means indefinitely.
+    resolved-meaning: >-
+      The controller disabled the identity and terminated its sessions when it reached its auth policy's limit.
     causes:
       - cause: Too many attempts used a wrong password.
         check: in 1.6.2 and later, `password does not match` appears just before for the same `username`.
@@ -89,7 +98,9 @@ signatures:
         check: no wrong passwords precede the lockout, and a script typically logs in repeatedly.
         if: {versions: <2.0}
     steps:
-      - investigate: Check for password guessing, shown by many usernames or many failures per minute.
+      - investigate: >-
+          Correct or stop whatever sends a wrong password, or it will cause another lockout. Many usernames or many
+          failures per minute suggest password guessing.
       - repair: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
         command: '@restart ziti-controller'
         run-on: the controller that logged the message
@@ -99,16 +110,8 @@ signatures:
         versions: <2.0
         impact: stop
       - case: an administrator can still log in
-        repair: Authenticate to the management API and copy `token` from the response.
-        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        run-on: the controller's host
-      - case: an administrator can still log in
-        repair: >-
-          Unlock the identity through the API, because the CLI has no command for it. By default, the lockout does not
-          expire.
-        command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
-        run-on: the controller's host
-        warning: unlocking the identity allows any password-guessing attack to resume.
+        recipe: recipe-enable-identity
+        with: {identity: '{identityId}'}
         risky: true
         for: any
       - case: the only administrator of a standalone controller is locked out
@@ -160,6 +163,7 @@ signatures:
 
   - id: login-identity-disabled
     title: 'Authentication failed: identity is disabled'
+    resolved-headline: Authentication failed while an identity was disabled
     category: access
     severity: warning
     program: controller
@@ -180,9 +184,12 @@ signatures:
         check: no lockout was logged at `disabledAt`. Entity change events show who made the change.
       - {id: username, if: {field: [username]}}
     steps:
-      - investigate: >-
-          Find out who disabled the identity and why. After a lockout (`max attempts exceeded`), correct or stop the
-          client that sends the wrong password, or it will cause another. A temporary lockout ends at `disabledUntil`.
+      - investigate: Find out why the identity was disabled. If an administrator meant to block it, leave it disabled.
+        command: "@log ziti-controller | grep 'max attempts exceeded'"
+        run-on: the controller's host
+        expect: >-
+          no output if an administrator disabled it. A line for this identity means a lockout, so first correct or stop
+          the client that sends the wrong password. A temporary lockout ends at `disabledUntil`.
       - repair: >-
           If failed passwords caused a lockout, restart the controller first, or the next login will lock it again.
         command: '@restart ziti-controller'
@@ -193,21 +200,14 @@ signatures:
         versions: <2.0
         impact: stop
         for: username
-      - repair: To enable the identity, you need a session token. Authenticate, and copy `token` from the response.
-        command: '@curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        run-on: the controller's host
-        for: any
-      - repair: >-
-          If the identity should have access, enable it through the management API, because the CLI has no command for
-          it.
-        command: "@curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
-        run-on: the controller's host
-        warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
+      - recipe: recipe-enable-identity
+        with: {identity: '{identityId}'}
         risky: true
         for: any
 
   - id: login-method-not-allowed
     title: Authentication method is not allowed by the auth policy
+    resolved-headline: An auth policy did not allow the authentication method that clients used
     category: access
     severity: error
     program: controller
@@ -230,8 +230,8 @@ signatures:
       - {id: invalid-certificate-authentication, if: {text: [invalid certificate authentication]}}
     steps:
       - check: Check which methods the auth policy allows.
-        command: ziti edge list auth-policies 'id="{authPolicyId}"'
-        expect: the rejected method is not allowed.
+        command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
+        expect: '`allowed` false under `primary` for the rejected method: `cert`, or `updb` for passwords.'
         warning: do not restart hosting tunnelers that use the rejected method. They could not authenticate again.
       - case: every identity with the policy needs certificates
         repair: Allow them.
@@ -254,6 +254,8 @@ signatures:
         risky: true
       - investigate: Compare each auth policy with the methods that its identities use. `updatedAt` shows its last edit.
         command: ziti edge list auth-policies -j
+        for: resolved
+      - prevent: Before you tighten a policy, move the identities that still need the method to another one.
         for: resolved
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
@@ -282,14 +284,12 @@ signatures:
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
         expect: no row if it was deleted.
       - repair: If the policy no longer exists, assign the identity another one.
-        command: ziti edge update identity {identityId} -P default
+        command: ziti edge update identity {identityId} -P {.replacement|the name of an equally strict policy}
         warning: >-
           `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a
           stricter policy.
         risky: true
-      - check: If several identities are affected, run a read-only integrity check.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        expect: no findings if the database is consistent.
+      - recipe: recipe-repair-integrity
 
   - id: login-password-record-unreadable
     aliases: [invalid-auth]
@@ -310,6 +310,8 @@ signatures:
         check: other users also fail. Read the `error` field.
         if: {not-text: [could not decode salt]}
     steps:
-      - check: Check whether other users also fail. If so, investigate the database errors first.
-      - repair: If only this user is affected, reset the password and update any client that stores it.
+      - case: only this user is affected
+        repair: Reset the password, and update any client that stores it.
         command: ziti edge update authenticator updb --identity {identityId}
+      - case: otherwise
+        recipe: recipe-repair-integrity

@@ -16,15 +16,13 @@ signatures:
       - cause: The CA was deleted, or the device is contacting the wrong network.
         check: run `ziti edge list cas`.
     steps:
-      - check: Confirm that the device is using the right network, and list its CAs.
-        command: ziti edge list cas
-        expect: a row for the CA that issued the device's certificate. Without one, the CA is not registered.
+      - check: Confirm that the device's enrollment token is from this network. Otherwise, give it the right one.
       - repair: If the network is correct, register the CA.
         command: ziti edge create ca {.name|a name for the CA} {.certfile|the certificate file} --autoca --auth
         warning: anyone holding a certificate from this CA can then create an identity.
         risky: true
       - repair: Verify the CA, which is required before it can enroll devices.
-        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
+        command: ziti edge verify ca {.name|the CA name} --cacert {.certfile|the certificate file} --cakey {.key|the key file of the CA}
     see-also: >-
       The client receives `ENROLLMENT_NO_VALID_CAS`. The controller does not log expired, used or unknown one-time
       tokens. Only the client reports those, as `ENROLLMENT_EXPIRED` or `INVALID_ENROLLMENT_TOKEN`.
@@ -84,7 +82,9 @@ signatures:
         repair: Reissue the certificate with the required field.
       - case: the claim is wrong
         repair: Correct it. Add `--matcher-criteria` and `--parser-criteria` if they are needed.
-        command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
+        command: |-
+          ziti edge update ca {.name|the CA name} --location {.location|COMMON_NAME or SAN_URI or SAN_EMAIL} \
+            --matcher {.matcher|ALL or PREFIX or SUFFIX or SCHEME} --parser {.parser|NONE or SPLIT}
         warning: >-
           first set `--external-id` on every identity of this CA to its new claim value, or its device will be locked
           out, even if it now authenticates by fingerprint.
@@ -113,7 +113,11 @@ signatures:
       - check: Find the identity that uses the certificate.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'
         expect: one row, with the identity's name.
-      - repair: If the identity is this device's, use it. Otherwise, issue a separate certificate for each device.
+      - case: the identity is this device's
+        repair: Use the identity file from its first enrollment, and stop any script that enrolls it again.
+      - case: otherwise
+        repair: Have the CA issue a separate certificate for this device, and enroll with that.
+      - confirm: Confirm that the device authenticates and lists its services.
     see-also: The client receives `CERT_IN_USE`.
 
   - id: enroll-identity-not-created
@@ -146,10 +150,12 @@ signatures:
         cause: The database is closed or corrupt.
         if: {text: [could not read identity]}
     steps:
-      - check: Read the `error` field and check that the cluster has a leader.
+      - check: In a cluster, check that it can accept writes.
+        command: '@cluster list'
+        run-on: the controller's host
+        expect: one leader and one version. Otherwise, start the disconnected voters or finish the upgrade.
         for: not duplicate-value or could-not-read
-      - investigate: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+      - recipe: recipe-repair-integrity
         for: could-not-read
       - check: Find the identity with the conflicting name or external ID.
         command: ziti edge list identities 'name="{duplicate,determinedName|the name}" or externalId="{externalId,duplicate|the external ID}"'
@@ -193,15 +199,11 @@ signatures:
       - cause: The token is missing a claim that the signer requires.
         check: in 2.0.0 to 2.0.2, this includes the attribute claim (openziti/ziti#4063).
     steps:
-      - investigate: Read the preceding log messages. If they give no reason, check the token's `exp`, `kid` and claims.
-      - check: Compare those values with the signer. If the token has expired, log in to the provider again.
-        command: ziti edge list ext-jwt-signers -j
-        expect: the same `issuer` and `audience` as in the token.
-      - repair: If the signer is wrong, correct it using the options in `--help`.
-        command: ziti edge update ext-jwt-signer --help
-        warning: >-
-          updating a signer affects all its users and clears its tags and cached keys. If the provider is unreachable,
-          they are locked out until it recovers.
+      - recipe: recipe-compare-token
+      - case: the token has expired, or lacks a claim or audience that it should have
+        repair: Add anything missing at the provider, and log in there again.
+      - case: a setting of the signer is wrong
+        recipe: recipe-correct-signer
       - prevent: If some tokens omit the signer's attribute claim, upgrade to 2.0.3.
         versions: '>=2.0.0 <2.0.3'
     see-also: >-
@@ -239,9 +241,11 @@ signatures:
         versions: '>=1.8'
         warning: in 2.x, the update clears the signer's tags.
         for: name-claim-value
-      - repair: >-
-          Configure the provider to populate the ID claim. Use this command to select a different claim only if the
-          signer has no users yet.
+      - case: the signer already has users
+        repair: Configure the provider to fill in the claim that `claimsProperty` names.
+        for: identity-id-claim
+      - case: otherwise
+        repair: Select a claim that has a value.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
         warning: >-
           this claim is also used for authentication. All users of the provider are locked out until their identities
@@ -311,26 +315,30 @@ signatures:
       - {id: limited, if: {text: [limited to]}}
     steps:
       - check: Review the auth policy shown in the error.
-        command: ziti edge list auth-policies 'id="{.policyid|the policy ID}"'
-      - repair: >-
-          If the provider's users should be able to enroll, assign the signer an enrollment auth policy that allows it.
-        command: ziti edge update ext-jwt-signer {.signer|the signer ID} --enroll-auth-policy {.policy}
+        command: ziti edge list auth-policies 'id="{.policyid|the policy ID}"' -j
+        expect: the methods and signers that it allows under `primary`. An empty list means that it was deleted.
+      - case: to admit the provider's users without changing this policy
+        repair: Assign the signer an enrollment auth policy that allows their method.
+        command: ziti edge update ext-jwt-signer {.signer|the signer ID} --enroll-auth-policy {.replacement|the name of that policy}
         versions: '>=1.8'
         warning: this policy applies to every identity that enrolls afterward. The signer's tags are cleared.
         risky: true
-      - repair: To keep the current policy instead, allow certificates in it.
+      - case: to allow certificates for everyone with this policy
+        repair: Update it.
         command: ziti edge update auth-policy {.policyid|the policy ID} --primary-cert-allowed
         warning: this allows certificates for every identity with the policy, and clears its tags.
         for: not could-not-read or does-not-allow
         risky: true
-      - repair: To keep the current policy instead, allow external JWTs in it.
+      - case: to allow external JWTs for everyone with this policy
+        repair: Update it.
         command: ziti edge update auth-policy {.policyid|the policy ID} --primary-ext-jwt-allowed
         warning: >-
           this allows external JWTs for every identity with the policy, from any signer unless it lists some. It also
           clears its tags.
         for: not could-not-read or does-not-allow-cert
         risky: true
-      - repair: To keep the current policy instead, add the signer. Repeat the flag for each ID after `limited to`.
+      - case: to allow this signer for everyone with this policy
+        repair: Add it. Repeat the flag for each ID after `limited to`.
         command: ziti edge update auth-policy {.policyid|the policy ID} --primary-ext-jwt-allowed-signers {.allowed-id|an ID that is already allowed} --primary-ext-jwt-allowed-signers {.signer|the signer ID}
         warning: this replaces the list and clears the policy's tags. Include every signer, or its users are locked out.
         for: limited
@@ -346,7 +354,7 @@ signatures:
       - {text: 'duplicate identity found for external id %s', values: [externalid]} # controller/model/enrollment_mod_token.go, from 2.0.0
     harmless-note: This is harmless if the user can authenticate.
     retried: {limit: 10m}
-    meaning: The user tried to enroll again, but an identity already has the logged external ID.
+    meaning: The user tried to enroll again, but an identity already has the external ID {externalid|in the token}.
     causes:
       - cause: The user is setting up a second device or has reinstalled the client.
         check: the identity with the logged external ID is that user's.
@@ -354,10 +362,16 @@ signatures:
       - check: Find the existing identity.
         command: ziti edge list identities 'externalId="{externalid|the external ID}"'
         expect: one row, with the identity's name.
-      - repair: Log in with the existing identity instead of enrolling.
+      - case: the device needs no certificate of its own
+        repair: Log in through the provider instead of enrolling.
         run-on: the device
-      - repair: If a second device needs its own certificate, create an enrollment token for the same identity.
-        command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
+      - case: otherwise
+        repair: Create an enrollment token for the same identity.
+        command: ziti edge create enrollment ott {.identity} -d 1440 -o new.jwt
+      - case: otherwise
+        recipe: recipe-use-identity-token
+        with: {host: the device}
+      - confirm: Confirm that the device authenticates and lists its services.
     see-also: The client receives `ENROLLMENT_IDENTITY_ALREADY_ENROLLED`.
 
   - id: enroll-token-without-attributes
@@ -403,9 +417,8 @@ signatures:
         command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
         expect: a future notAfter date if the certificate is valid.
         run-on: the controller's host
-      - repair: >-
-          If they all fail, restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the
-          controller.
+      - case: they all fail
+        repair: Restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: >-
@@ -413,6 +426,8 @@ signatures:
           or enrolled devices will be locked out. The restart pauses authentication and new connections, so restart
           cluster members one at a time.
         impact: stop
+      - case: otherwise
+        repair: Enroll that device with a current ziti CLI or tunneler, which creates a new certificate request.
 
   - id: enroll-by-url-not-possible
     title: Controller cannot sign the network JWT for enrollment
@@ -432,8 +447,10 @@ signatures:
         cause: The controller found a matching server certificate, but could not sign with its key.
         if: {text: [could not sign network JWT]}
     steps:
-      - repair: Fix the problem with the server certificate's key that `error` reports.
+      - repair: Reissue the server certificate with a new RSA key. In this procedure, treat the old key as lost.
+        command: zlog rules show recipe-controller-certificate
         for: signing-failed
+        warning: keep the same CA, SPIFFE ID and all existing SANs, or clients and peers will reject it.
       - check: Check that the server certificate's SANs include the host in `edge.api.address`.
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
         expect: that host among the names.

@@ -18,8 +18,9 @@ signatures:
       - cause: The database is rejecting writes or, for MFA enrollment, the cluster has no leader.
         check: read the error at the end of the message.
     steps:
-      - repair: Fix the logged error. For MFA enrollment in a cluster, check that there is a leader.
+      - check: In a cluster, check that there is a leader, which MFA enrollment needs.
         command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
       - repair: Submit a new TOTP code.
         run-on: the device
@@ -68,11 +69,12 @@ signatures:
       - cause: The database is closed or rejecting writes.
         check: read `error` or the end of the message.
     steps:
-      - check: Check disk space and file permissions. The cleanup is local and needs no leader.
+      - check: Check the free disk space. The cleanup is local and needs no leader.
         command: df -h
         expect: free space on the database's file system.
         run-on: the controller's host
-      - repair: Restore write access to the database. The next cleanup removes the expired sessions.
+      - repair: If the volume is full or read-only, free up space or remount it. The next cleanup removes the sessions.
+      - confirm: Confirm that the controller has stopped logging this message.
 
   - id: session-without-routers
     title: Controller could not list edge routers for a session
@@ -87,9 +89,9 @@ signatures:
       - cause: A database read failed.
         check: read the error at the end of the message.
     steps:
-      - investigate: Read the database error at the end of the message.
       - investigate: Check the database's disk.
         command: df -h; journalctl -k --since -1h
+        expect: free space, and no I/O errors. Otherwise, enlarge or replace the volume.
         run-on: the controller's host
       - repair: Retry the dial from the client.
 
@@ -117,6 +119,8 @@ signatures:
           those devices then bypass the original policy's checks. Do not remove the version from the existing check,
           which would allow any version on every device it covers.
         risky: true
+      - confirm: >-
+          Confirm that those devices can dial the services. The original check may still log this message for them.
     see-also: >-
       The message names no device and repeats for the life of the session. Ordinary posture failures are not logged;
       see `GET …/identities/<id>/failed-service-requests`. Routers evaluate posture for OIDC clients.
@@ -139,10 +143,11 @@ signatures:
       - check: Find the posture check with the logged constraint, and note every OS and version it allows.
         command: ziti edge list posture-checks -j 'limit none'
       - repair: Set the corrected OS list, in a form such as `Windows:>=10.0.19041,Linux`.
-        command: ziti edge update posture-check os {.name} -o "${OS_LIST:?every allowed OS with its constraints}"
+        command: ziti edge update posture-check os {.name|the name of the check} -o "${OS_LIST:?every allowed OS with its constraints}"
         warning: >-
           this replaces the entire OS list. Devices lose access if their OS is omitted or fails the corrected
           constraint.
+      - confirm: Confirm that a device with an allowed version has access, and that one with an older version has none.
 
   - id: posture-not-enforced
     title: Controller failed to enforce posture checks
@@ -198,10 +203,10 @@ signatures:
       - cause: The database is closed or unreadable.
         check: read `error` or the end of the message.
     steps:
-      - investigate: Find the first database error in the log, and fix its cause.
-        command: '@log-recent ziti-controller 1h'
+      - investigate: Analyze the controller's whole log for the database error behind this one.
+        command: '@log ziti-controller | zlog'
         run-on: the controller's host
-      - repair: Submit a new TOTP code.
+      - repair: If the user has lost access, submit a new TOTP code.
         run-on: the device
     samples:
       match: ['{"error":"database not open","level":"error","msg":"error querying for onWake/onUnlock posture by id","time":"2026-04-02T08:00:00.000Z"}']
@@ -237,6 +242,7 @@ signatures:
           update the policies first, or they will admit devices that fail the check. Do not PATCH only `semantic`: that
           clears the process list, and an empty `AllOf` always passes.
         risky: true
+      - confirm: Confirm that the controller has stopped logging this message.
 
   - id: mfa-code-malformed
     title: TOTP code is malformed

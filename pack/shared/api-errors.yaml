@@ -18,13 +18,14 @@ signatures:
     meaning: >-
       The client's error does not say why authentication failed. The controller reports the reason only in its own
       log.
+    resolved-meaning: The client could not authenticate. Only the controller's log from that time has the reason.
     causes:
       - cause: The identity was deleted, disabled or re-enrolled elsewhere.
         check: run `ziti edge list identities 'name="IDENTITY"' -j`.
       - cause: The certificate, token or password is invalid or expired, or the auth policy does not allow it.
         check: the controller's log gives the reason.
     steps:
-      - investigate: Repeat the attempt, then find the reason in the controller's log.
+      - investigate: Find the reason in the controller's log, just after the client has tried again.
         command: '@log-recent ziti-controller 10m'
         expect: an authentication error that names the identity, certificate or token.
         run-on: the controller's host
@@ -37,10 +38,13 @@ signatures:
         warning: disabling a zrok environment deletes its shares, including reserved ones.
         risky: true
       - case: the identity no longer exists
-        repair: Enroll the client with a new one.
+        repair: Create a new one, and enroll the client with new.jwt.
+        command: ziti edge create identity {.identity} -a {.attributes|its role attributes} -o new.jwt
         risky: true
       - case: it is disabled and should have access
-        repair: Enable it in the console, or wait for its lockout to end.
+        repair: Wait for its lockout to end, or enable it.
+        command: zlog rules show recipe-enable-identity
+        warning: this also restores access for a deliberately blocked user.
       - case: the controller rejects its password or token
         repair: Correct that credential, or the auth policy that forbids it.
       - case: its certificate has expired or was replaced
@@ -52,6 +56,7 @@ signatures:
 
   - id: api-session-rejected
     title: Controller rejected a client's request as unauthorized
+    resolved-headline: Controller rejected a client's requests as unauthorized
     category: clients
     severity: warning
     operation: call the controller's API
@@ -64,6 +69,8 @@ signatures:
       - {after: [cli-login-refused, cli-session-over], within: 1s} # the CLI prints the response after its own error
     retried: {limit: 10m, once: true}
     meaning: The controller returns the same error for an invalid API session and for an identity that lacks permission.
+    resolved-meaning: >-
+      The client's API session was no longer valid, or its identity lacked permission. The error is the same for both.
     causes:
       - cause: The API session expired, or the controller removed it.
         check: the error stops once the client has re-authenticated.

@@ -1,0 +1,90 @@
+# Steps that several rules about a controller's logins, database and load share.
+version: 1
+
+recipes:
+  - id: recipe-restart-controller
+    title: Restart a controller to apply a change
+    purpose: repair
+    steps:
+      - do: Restart the controller to apply the change.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: >-
+          logins and new dials through this controller pause until it is back. In a cluster, restart one at a time.
+        impact: stop
+
+  - id: recipe-enable-identity
+    title: Enable a disabled or locked identity
+    purpose: repair
+    summary: Use the management API, because the ziti CLI has no command for this.
+    steps:
+      - do: Get an administrator's session token from the management API, whose port is usually 1280.
+        command: |-
+          @curl -sk "https://localhost:${PORT:?the port of that API}/edge/management/v1/authenticate?method=password" \
+            -H 'Content-Type: application/json' \
+            -d '{"username":"{admin|the username}","password":"{password|the password}"}'
+        expect: JSON with a `token`.
+        run-on: the controller's host
+      - do: Enable the identity through that API, because the CLI has no command for it.
+        command: |-
+          @curl -sk -X POST -H "zt-session: ${TOKEN:?that token}" \
+            https://localhost:"${PORT:?the port of that API}"/edge/management/v1/identities/{identity|the identity ID}/enable
+        expect: JSON without an `error`.
+        run-on: the controller's host
+        warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
+
+  - id: recipe-compare-token
+    title: Compare an identity provider's token with its external JWT signer
+    purpose: check
+    steps:
+      - do: Get a token for an affected user from the provider's token preview or the application, and decode it.
+        command: printf %s {token|the JWT from the provider} | cut -d. -f2 | tr '_-' '/+' | base64 -d 2>/dev/null
+        expect: JSON with `iss`, `aud` and `exp`. The token has expired if `exp` is less than `date +%s`.
+      - do: Compare the token with the signer.
+        command: ziti edge list ext-jwt-signers -j
+        expect: >-
+          an enabled signer whose `issuer` and `audience` equal `iss` and `aud`, and whose `claimsProperty` names a
+          claim of the token. Any difference is a fault.
+
+  - id: recipe-correct-signer
+    title: Correct a setting of an external JWT signer
+    purpose: repair
+    steps:
+      - do: 'Update the signer: `-a` sets the audience, `-l` the issuer and `-c` the claim that identifies the user.'
+        command: ziti edge update ext-jwt-signer {signer|the signer name} -a {correct|the correct value}
+        warning: >-
+          this affects all its users, so never use another application's values. It clears the signer's tags in 2.x, and
+          its cached keys, which locks users out while the provider is unreachable.
+
+  - id: recipe-repair-integrity
+    title: Find and repair inconsistent data in a controller's database
+    purpose: repair
+    steps:
+      - check: Run a read-only integrity check.
+        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+        expect: >-
+          "no data integrity errors found", or an `Issue` line for each. While `In Progress` is true, repeat the last
+          command.
+      - repair: If it finds errors, repair them during a quiet period. The controller backs up its database first.
+        command: ziti fabric db start-check-integrity -f
+        warning: >-
+          this deletes or rewrites dangling references, and only on the controller you are logged in to. Log in to each
+          cluster member and repeat it, or their databases will diverge.
+
+  - id: recipe-relieve-writes
+    title: Relieve a controller that cannot keep up with writes
+    purpose: repair
+    steps:
+      - check: Check whether the disk limits writes.
+        command: iostat -x 5 3
+        expect: a `w_await` of a few milliseconds on a healthy data disk. Much more means that the disk is slow.
+        run-on: the leader or the standalone controller
+      - case: a script or bulk import is making many changes
+        repair: Slow it down, and have it retry the writes that failed.
+      - case: the leader's disk is slow and another voter's is faster
+        repair: Make that voter the leader.
+        command: '@cluster transfer-leadership {voter|the ID of that voter}'
+        run-on: the leader
+        warning: writes fail for a few seconds.
+      - case: every controller's disk is slow
+        repair: Stop other work on those disks, or give the controllers faster volumes.
