@@ -17,7 +17,10 @@ signatures:
         `fabric.cluster` became `cluster` in 1.3.
       - The type is misspelled.
     steps:
-      - repair: Change `type` to one of the listed values and restart the controller.
+      - repair: >-
+          Under `events` in the configuration, change each subscription's `type` to a value that the message lists.
+        run-on: the controller's host
+      - recipe: recipe-restart-controller
       - confirm: Confirm that the controller starts without this warning.
     samples:
       match:
@@ -33,9 +36,7 @@ signatures:
       - {msg: Unable to create event handler}
       - {msg: Unable to process subscription for event handler}
       - {text: invalid service bus} # controller/events/servicebus_logger.go, from 1.7.0
-    meaning: >-
-      A handler or subscription under `events` is invalid, so the controller panics at startup. The reason follows the
-      colon in the message.
+    meaning: A handler or subscription under `events` is invalid, so the controller panics at startup.
     causes:
       - cause: The Service Bus handler's `connectionString`, `topic` or `queue` is not a string.
         if: {text: [invalid service bus]}
@@ -45,11 +46,17 @@ signatures:
         cause: The output file cannot be opened.
         if: {text: [cannot write to log file path]}
     steps:
-      - repair: Correct the `events` section and restart the controller.
+      - repair: >-
+          Correct the option that the error names under `events` in the configuration. To start without those events,
+          comment out their entry.
+        run-on: the controller's host
         for: not unwritable
-      - repair: Make the logged path writable for the service user, or correct it under `events`. Then restart.
+      - repair: >-
+          Set the handler's `path` under `events` to a file that the service user can write. For the Linux package, use
+          one in /var/lib/ziti-controller.
+        run-on: the controller's host
         for: unwritable
-      - confirm: Confirm that the controller starts and stays up.
+      - recipe: recipe-start
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:220","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to create event handler: invalid handler type","time":"2026-11-22T19:43:15.356Z"}'
@@ -60,6 +67,7 @@ signatures:
 
   - id: event-queue-full
     title: 'Controller dropped events: message broker queue is full'
+    resolved-headline: Controller dropped events while its message broker queue was full
     category: events
     severity: warning
     when:
@@ -67,13 +75,26 @@ signatures:
       - {error: amqp queue full. Message}
       - {msg: service bus queue full. Message}
       - {error: service bus queue full. Message}
-    meaning: The dropped event is included in the message.
+    meaning: >-
+      Events arrive faster than the controller can send them, so its buffer overflows. The dropped events are missing
+      from metrics and usage records, and survive only in these messages.
+    resolved-meaning: >-
+      Events arrived faster than the controller could send them. The dropped ones survive only in these messages.
     causes:
       - The broker is down, in which case connection errors appear nearby.
       - The broker or the network cannot keep up with the event rate.
     steps:
-      - repair: Restore the broker, increase the handler's `bufferSize` or subscribe to fewer events.
-      - confirm: Confirm that new events reach the broker.
+      - case: the broker is down or unreachable
+        repair: Start it, or restore the network to it. The controller reconnects automatically.
+      - case: otherwise
+        repair: Under `events` in the configuration, remove unneeded subscriptions or enlarge the buffer (default 50).
+        write: |
+          handler:
+            bufferSize: 1000
+        run-on: the controller's host
+      - case: otherwise
+        recipe: recipe-restart-controller
+      - confirm: Confirm that new events reach the broker, and that the controller logs no more `queue full`.
     samples:
       match:
         - '{"level":"error","msg":"amqp queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
@@ -95,9 +116,13 @@ signatures:
     causes:
       - The connection to the broker failed while an event was being sent.
     steps:
-      - repair: >-
-          Check the broker's log. If the message keeps repeating after the broker has recovered, restart the
-          controller.
+      - repair: If the broker is down, start it. Otherwise, find the reason for the failure in its log.
+        run-on: the broker's host
+      - repair: If the message keeps repeating after the broker has recovered, restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: buffered events are lost, and logins pause until it is back. In a cluster, restart one at a time.
+        impact: stop
       - confirm: Confirm that new events reach the broker.
     samples:
       match:
@@ -228,6 +253,7 @@ signatures:
 
   - id: event-broker-unreachable
     title: Controller cannot connect to the event message broker
+    resolved-headline: Controller could not connect to the event message broker
     category: controllers
     severity: warning
     program: controller
@@ -241,8 +267,10 @@ signatures:
       - 'service bus connection failed after exponential backoff: %s' # controller/events/servicebus_logger.go, from 1.7.0
     retried: {limit: 10m, once: true, success: [events-sender-created]}
     meaning: >-
-      The controller retries indefinitely, backing off from 1 second to 5 minutes, and drops events once its small
-      buffer fills. The `unable to dial amqp server` message can expose the broker's username and password in plain text.
+      The controller keeps retrying, and drops events once its small buffer fills. That leaves a gap in metrics and
+      usage records.
+    resolved-meaning: >-
+      The controller kept retrying. Any events that did not fit its small buffer in the meantime were dropped.
     causes:
       - id: broker-down
         cause: The broker is down, or its address is wrong.
@@ -256,23 +284,28 @@ signatures:
       - cause: The queue already exists with different properties.
         check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
         if: {text: [PRECONDITION_FAILED]}
-      - {id: refused, if: {text: [connection refused]}}
       - {id: password-logged, if: {text: [unable to dial amqp server at …@]}}
     steps:
-      - repair: Start the broker if it is down. The controller reconnects automatically within 5 minutes.
+      - check: Test the broker's port.
+        command: '@test-port {.host} {.port}'
+        expect: >-
+          a connection if the broker is back. A refusal means that nothing listens there, and a timeout suggests a
+          firewall.
+        run-on: the controller's host
+        for: broker-down
+      - case: the address is right but the test fails
+        repair: Start the broker, and make sure that it does not listen only on 127.0.0.1 or behind a closed firewall.
         run-on: the broker's host
         for: broker-down
-      - check: >-
-          If the broker is running, check that the `events` configuration has its address and port, and that it does not
-          listen only on 127.0.0.1.
-        for: broker-down
-      - repair: >-
-          If the broker's address, credentials or queue settings are wrong, correct them and restart the controller.
-        run-on: in the `events` configuration
+      - case: the handler under `events` has the wrong address, credentials or queue settings
+        repair: Correct them in the configuration, and restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
-        for: not refused
-      - prevent: Restrict access to the log, which shows the broker password on every connection, then rotate it.
+        impact: stop
+      - confirm: Confirm that new events reach the broker. The controller reconnects automatically within 5 minutes.
+      - repair: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
         for: [password-logged, any]
     see-also: On recovery, the controller logs `connected to` and the broker. The network is unaffected.
@@ -311,10 +344,13 @@ signatures:
         run-on: the controller's host
         for: not queue-full or not-formatted
       - repair: >-
-          If events go to a file, make it writable, free up space and set its handler's `maxbackups` under `events`.
-          Otherwise, check the broker.
+          If the event file's disk is full, move old event files off it, and limit their number with the handler's
+          `maxbackups` under `events`. Otherwise, make the file writable for the service user.
         warning: archive old event files before deleting them. They may be your only usage records.
-        for: not not-formatted
+        for: not not-formatted or queue-full
+      - repair: Start the broker if it is down. Otherwise, raise the handler's `bufferSize` under `events` and restart.
+        for: queue-full
       - repair: Report the message to OpenZiti, with its `error` field and the version.
         for: not-formatted
+      - confirm: Confirm that new events reach the file or broker.
     see-also: The network is unaffected.

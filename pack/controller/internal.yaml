@@ -49,8 +49,9 @@ signatures:
     steps:
       - check: Check whether the requested change was applied, and retry it if not.
         for: panic-during-command
-      - investigate: Save the log message, including any `backtrace`.
-      - prevent: Upgrade the controller. If it already runs the latest version, report the bug with that message.
+      - prevent: >-
+          Upgrade the controller. If it already runs the latest version, report the bug with the log message and its
+          `backtrace`.
         run-on: the controller's host
         warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first
@@ -264,10 +265,6 @@ signatures:
       An OpenZiti bug caused a panic or a fatal error. The process exits, unless the panic occurred in an API request or
       a worker that recovers from it.
     steps:
-      - check: Check whether the process is still running.
-        command: '@status ziti-controller'
-        run-on: the affected host
-        for: stopped
       - repair: If the process exited, start it.
         command: '@start ziti-controller'
         run-on: the affected host
@@ -315,11 +312,14 @@ signatures:
       The restored database keeps the Raft index of its source, if it had one. After the restart that follows, this
       member can skip or replay changes.
     steps:
-      - repair: Resolve the problem in the `error` field, such as a full disk.
+      - repair: If the data volume is full, move old logs off it or enlarge it.
         run-on: the controller's host
       - check: In a cluster, log in to this member and to another, and compare their data.
-        command: ziti edge list identities 'true limit none'
-        expect: the same identities on both.
+        command: |-
+          ziti edge login {.member|the API address of this member} -i first &&
+          ziti edge login {.other|the API address of another} -i second &&
+          @compare-exports
+        expect: no differences if this member's data is intact.
       - repair: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.

@@ -4,6 +4,7 @@ version: 1
 signatures:
   - id: raft-enqueue-timeout
     title: Raft leader timed out enqueuing a write
+    resolved-headline: Raft leader could not keep up with writes
     category: load
     severity: error
     when:
@@ -13,13 +14,14 @@ signatures:
     meaning: >-
       Earlier writes are committing too slowly, so the leader's queue is full. In 2.x, and in 1.6 from 1.6.15, clients
       see `Too many requests to alter state`.
+    resolved-meaning: Earlier writes committed too slowly, so the leader's queue filled and new writes timed out.
     causes:
       - The leader's disk is slow to fsync, in which case disk latency is high while the CPU is idle.
       - Slow followers or high network latency are delaying the quorum.
       - A bulk import or mass terminator creation after an outage is flooding the leader.
-    remedy: >-
-      Reduce the write rate. Move the data directory to a faster disk, or move leadership to a faster host with `ziti
-      agent cluster transfer-leadership <id>`.
+    steps:
+      - recipe: recipe-relieve-writes
+      - confirm: Confirm that the write that failed now succeeds under the usual load.
     samples:
       match:
         - '{"error":"timed out enqueuing operation","level":"error","msg":"could not create identity","time":"2026-11-22T19:43:15.356Z"}'
@@ -53,6 +55,7 @@ signatures:
 
   - id: rest-timeout
     title: Controller API request timed out with 503
+    resolved-headline: Controller API requests timed out with 503
     category: load
     severity: error
     program: controller
@@ -68,6 +71,7 @@ signatures:
     meaning: >-
       The controller did not complete the request within 10 seconds. Authentication and service list requests can fail
       the same way.
+    resolved-meaning: The controller did not complete those requests within 10 seconds.
     causes:
       - cause: The controller is overloaded, or a query is too broad.
         check: many different URLs time out, and CPU load is high.
@@ -78,23 +82,26 @@ signatures:
     steps:
       - check: Check the host's load and disk.
         command: uptime; vmstat 1 5; df -h
-        expect: a load below the CPU count, `wa` near 0, and free space.
+        expect: a load below the CPU count, `wa` (disk wait) near 0 and free space on a healthy host.
         run-on: the controller's host
-      - case: only writes (POST
-        check: PUT, PATCH or DELETE) fail, check that the cluster has a leader.
+      - case: the load is high
+        repair: Stop scripts that request very large lists, or add CPUs to the host.
+      - case: the disk is busy or full
+        repair: Move other work and old logs off it, or give the controller a faster or larger volume.
+      - case: only writes fail
+        check: Check that the cluster has a leader.
         command: '@cluster list'
         expect: one leader. Otherwise, start the missing voters.
         run-on: the controller's host
       - case: only authentication fails
         check: Test the identity provider's JWKS endpoint.
         command: '@curl -v {.jwksendpoint|the JWKS endpoint}'
-        expect: a prompt response with a `keys` list.
+        expect: a prompt response with a `keys` list. Otherwise, restore this host's access to the provider.
         run-on: the controller's host
       - case: otherwise
         check: Capture a stack dump for a bug report.
         command: '@agent stack --app-type controller > /var/tmp/stack.txt'
         run-on: the controller's host
-      - prevent: Stop scripts that request very large lists, or add CPUs to the host.
     see-also: The client receives the code `TIMEOUT`, but the controller may still complete the request.
     samples:
       match:
@@ -104,6 +111,7 @@ signatures:
 
   - id: too-many-updates
     title: 'Controller rate-limited a write: too many requests'
+    resolved-headline: 'Controller rate-limited writes: too many requests'
     category: load
     severity: error
     when:
@@ -127,11 +135,14 @@ signatures:
         confirmed-by: [timed out enqueuing operation]
       - This member cannot reach the leader, in which case `cause` is a dial error.
       - Many clients are authenticating at once, which `edge.authRateLimiter` limits.
-    remedy: >-
-      Have clients back off and retry. To absorb bursts of writes, raise the top-level `commandRateLimiter.maxQueued`
-      (default 100), which `command.rateLimiter` overrides in 2.x. A cluster on 2.x, or on 1.6 from 1.6.15, uses
-      `cluster.rateLimiter.maxSize` (default 250) instead. If the leader is slow, run `ziti agent cluster
-      transfer-leadership <id>`.
+    steps:
+      - recipe: recipe-relieve-writes
+      - repair: >-
+          If bursts of legitimate writes still fail, raise the limit in the configuration, and restart the controllers
+          one at a time. A cluster on 2.x, or on 1.6 from 1.6.15, uses `cluster.rateLimiter.maxSize` (default 250).
+          Others use the top-level `commandRateLimiter.maxQueued` (default 100), which `command.rateLimiter` overrides
+          in 2.x.
+      - confirm: Confirm that the request that failed now succeeds under the usual load.
     references: ["https://github.com/openziti/ziti/issues/4156"]
     samples:
       match:
@@ -143,6 +154,7 @@ signatures:
 
   - id: tls-handshake-rate-limited
     title: Controller is rate-limiting TLS handshakes
+    resolved-headline: '{nodes} rate-limited TLS handshakes'
     category: load
     severity: error
     program: controller
@@ -162,19 +174,24 @@ signatures:
       - The host has too little CPU to complete handshakes, so the limiter has lowered its limit.
     steps:
       - check: Check the host's CPU load.
-        command: uptime
-        expect: a load below the number of CPUs if `tls.rateLimiter.maxSize` is the limit. A higher one needs more CPUs.
+        command: uptime; nproc
+        expect: a load average above the number of CPUs if the host is overloaded. Otherwise, the limit is too low.
         run-on: the controller's host
       - case: clients are reconnecting after an outage, and the errors are becoming rarer
         repair: Wait for them to finish.
       - case: the load is high
         repair: Add CPUs.
       - case: otherwise
-        repair: Raise `tls.rateLimiter.maxSize` in the configuration, and restart the controller.
+        repair: Raise `tls.rateLimiter.maxSize` (at most 10000) in the configuration, and restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: restarting makes all of its clients and routers reconnect. In a cluster, restart one at a time.
         impact: stop
+      - confirm: Confirm that clients connect, and that the controller logs no more `Too many requests`.
+      - prevent: >-
+          Restart controllers at quiet times, because all their clients reconnect together. To shorten the backlog, add
+          CPUs or raise `tls.rateLimiter.maxSize`.
+        for: resolved
     samples:
       match:
         - '{"_context":"tls:0.0.0.0:1280","error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"192.0.2.7:40112","time":"2026-11-22T19:43:15.356Z"}'
@@ -207,6 +224,7 @@ signatures:
 
   - id: server-busy
     title: 'Controller rejected a router request: server too busy'
+    resolved-headline: Controller was too busy to accept routers' requests
     category: load
     severity: warning
     when:
@@ -214,11 +232,20 @@ signatures:
     harmless: [{start: 10m}]
     retried: {}
     meaning: The controller could not accept a change to terminators, and asked the router to retry.
+    resolved-meaning: The controller could not accept changes to terminators, and asked the routers to retry.
     causes:
       - Many routers are creating and removing terminators after a restart or outage, which resolves automatically.
       - Writes are slow on the leader, in which case `Too many requests` errors with a `cause` appear nearby.
       - The cluster has no leader, which 2.0.3 and later report in the same way.
-    remedy: Wait for the routers to retry. If the errors persist, check for slow disks or an unreachable leader.
+    steps:
+      - check: Give the routers a few minutes to retry. If the errors persist in a cluster, check that it has a leader.
+        command: '@cluster list'
+        expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
+        run-on: the controller's host
+      - recipe: recipe-relieve-writes
+      - confirm: Confirm that the routers have created their terminators.
+        command: ziti edge list terminators 'limit none'
+        expect: a row for each hosted service.
     samples:
       match:
         - '{"_context":"ch{ctrl}-\u003eu{classic}-\u003ei{RvY8}","file":"github.com/openziti/ziti/common/handler_common/common.go:46","func":"github.com/openziti/ziti/common/handler_common.SendServerBusy","level":"error","msg":"SNF8BGSQV error performing create.terminator: (server too busy)","operation":"create.terminator","time":"2026-11-22T19:43:15.356Z"}'
@@ -236,9 +263,12 @@ signatures:
     causes:
       - The write rate is too high.
       - A slow disk or quorum is keeping the leader's queue full.
-    remedy: >-
-      Reduce the write rate or raise the top-level `commandHandler.maxQueueSize`. If the leader is slow, run `ziti agent
-      cluster transfer-leadership <id>`.
+    steps:
+      - recipe: recipe-relieve-writes
+      - repair: >-
+          If the errors continue, raise the top-level `commandHandler.maxQueueSize` in each controller's configuration,
+          and restart them one at a time.
+      - confirm: Confirm that a write through a follower now succeeds under the usual load.
     samples:
       match:
         - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
@@ -248,16 +278,23 @@ signatures:
 diagnoses:
   - id: write-rate-limited
     title: Controller is rate-limiting writes
+    resolved-headline: '{node} was rate-limiting writes'
     kind: fault
     severity: warning
     ends-with-activity: true
     retried: {}
     summary: '{node} rejected data model updates because its queue was full, and logged {rejected.count} such errors.'
+    resolved-summary: >-
+      {node} rejected data model updates while its queue was full, and logged {rejected.count} such errors.
     remedy:
-      - investigate: Check the disk latency, and reduce the clients' write rate.
+      - investigate: Check whether the disk limits writes.
         command: iostat -x 5 3
         expect: a `w_await` of a few milliseconds on the data disk. Much more means that the disk limits writes.
         run-on: the leader
+      - case: a script or bulk import is making many changes
+        repair: Slow it down, and have it retry the writes that failed.
+      - case: the disk is slow
+        repair: Stop other work on that disk, or give the controller a faster volume.
       - case: the load is legitimate
         repair: >-
           Raise `commandRateLimiter.maxQueued` and, in a cluster, `commandHandler.maxQueueSize`. A cluster on 1.6 from

@@ -49,7 +49,8 @@ signatures:
           it.
         for: not certificate
       - case: it was a server or client key
-        repair: Issue a new key and certificate from the same CA.
+        repair: Issue a new key and certificate from the same CA. In this procedure, treat the exposed key as lost.
+        command: zlog rules show recipe-controller-certificate
         warning: keep the SANs and the SPIFFE ID, or peers and clients will reject the controller.
         for: not certificate
       - case: it was a CA or signing key
@@ -98,13 +99,13 @@ signatures:
         command: df -h {.database,database|the database file}; findmnt -T {.database,database|the database file}
         expect: free space, and `rw` among the options.
         run-on: the controller's host
-      - repair: Make the database writable, then restart the controller.
+      - repair: If it is full or read-only, free up space or remount it, then restart the controller.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: authentication to this controller fails for a few seconds, but existing connections stay up.
         impact: stop
-      - investigate: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+      - recipe: recipe-repair-integrity
+      - confirm: Confirm that the controller has stopped logging this message.
     see-also: Other writes fail at about the same time.
 
   - id: cleanup-task-failed
@@ -130,8 +131,8 @@ signatures:
       - cause: The database is corrupt.
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - investigate: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+      - recipe: recipe-repair-integrity
+      - confirm: Confirm that the controller has stopped logging this message.
     samples:
       match:
         - '{"eventCount":2,"level":"warning","msg":"3 event records were queried and only 2 events were loaded","queriedCount":3,"time":"2026-11-22T19:35:05.123Z"}'
@@ -155,8 +156,9 @@ signatures:
       - cause: The queue is full or disabled for writes.
         check: read the `error` field.
     steps:
-      - check: Read the `error` field, and compare the size of `body` with the queue's limit.
-      - prevent: Raise the limit or fix the queue on the broker.
+      - repair: >-
+          If the Service Bus queue is full or disabled, let its consumers catch up or enable it. If the logged `body` exceeds its message
+          size limit, raise that limit.
       - repair: If the messages continue, restart the controller to discard the stuck event.
         command: '@restart ziti-controller'
         run-on: the controller's host
@@ -164,6 +166,7 @@ signatures:
         impact: stop
       - repair: If the problem recurs, remove this event type from the handler's subscriptions.
         run-on: in the `events` configuration
+      - confirm: Confirm that new events reach the broker.
     see-also: >-
       Later events log `failed to output event` with `queue full`. The AMQP equivalent is `error sending message to
       amqp`. The network is unaffected.
@@ -201,7 +204,9 @@ signatures:
         check: read the `error` field.
       - {id: too-many-open, if: {text: [too many open files, no space left on device]}}
     steps:
-      - prevent: Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches`, which the next startup needs.
+      - prevent: >-
+          Raise the inotify limits for the next startup, unless they are already higher. Keep them in /etc/sysctl.d.
+        command: sudo sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576
         run-on: the affected host
         for: too-many-open
       - check: Check the certificate's expiration date.
@@ -209,10 +214,8 @@ signatures:
         expect: the date by which the new certificate must be in use.
         run-on: the affected host
         for: not too-many-open
-      - repair: >-
-          Restart the process after each renewal, before the old certificate expires. For a router, replace
-          `controller` with `router`.
-        command: '@restart ziti-controller'
+      - repair: If the certificate has been renewed, restart the process before the old one expires.
+        command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
         warning: restarting a router drops all connections through it.
         impact: stop
@@ -249,14 +252,7 @@ signatures:
       - check: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
         command: sudo ls -l {.datadir|the directory of the database}
         run-on: the controller's host
-      - investigate: Run a read-only integrity check.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-      - repair: If it finds errors, repair them with `-f`, which backs up the database first.
-        command: ziti fabric db start-check-integrity -f
-        run-on: each cluster member in turn
-        warning: >-
-          this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
-          member, or their databases will diverge.
+      - recipe: recipe-repair-integrity
       - confirm: Repeat the read-only check, and confirm that it finds no errors.
     see-also: >-
       The `snapshotting database to file` message gives the backup's path. The migration already attempted a repair, so
@@ -283,21 +279,13 @@ signatures:
         check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
       - {id: no-identity, if: {text: [identity for router with id]}}
     steps:
-      - investigate: >-
-          Run a read-only integrity check. It does not detect a missing router identity or terminator strategy.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        for: not no-identity
-      - repair: If it finds errors, repair them with `-f`, which backs up the database first.
-        command: ziti fabric db start-check-integrity -f
-        run-on: each cluster member in turn
-        warning: >-
-          this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
-          member, or their databases will diverge.
+      - recipe: recipe-repair-integrity
         for: not no-identity
       - repair: Get the procedure that recreates the router's identity.
         command: zlog rules show tunneling-router-without-identity
         warning: that procedure restarts the router. On the wrong router, it deletes a working identity's attributes.
         for: no-identity
+      - confirm: Confirm that the controller has stopped logging this message.
 
   - id: agent-listener-gone
     title: CLI agent listener has closed
@@ -320,12 +308,13 @@ signatures:
         check: run `ls /proc/<pid>/fd | wc -l`.
         confirmed-by: [too many open files]
     steps:
-      - repair: Restart the process during a quiet period.
+      - repair: If you need `ziti agent`, restart the process during a quiet period.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
         warning: restarting a router drops all connections through it.
         impact: stop
         member: '{.another}'
+        for: any
       - confirm: Confirm that the process responds to `ziti agent` again.
 
   - id: first-administrator-input
@@ -379,11 +368,12 @@ signatures:
         run-on: the controller's host
       - case: this is the first member of a new cluster
         repair: Initialize it while it is running. The administrator replicates to the other members.
-        command: '@cluster init {.user|the username} {.password} {.name}'
+        command: '@cluster init {.user|the username} {.password} {.name|a display name}'
         run-on: the controller's host
         warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
+      - confirm: Confirm that the new administrator can log in with `ziti edge login`.
 
   - id: quickstart-failed
     title: Quickstart network hit a startup error or exited
@@ -432,6 +422,7 @@ signatures:
         warning: >-
           do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on exit.
         for: not root-ca-unreadable
+      - confirm: Confirm that the quickstart now starts its controller and router, and keeps running.
 
   - id: quickstart-address-not-read
     title: Quickstart could not read an address from its saved configuration
@@ -451,6 +442,7 @@ signatures:
       - repair: >-
           Repair the file, or pass the original `--ctrl-address`, `--ctrl-port`, `--router-address` and `--router-port`.
         run-on: this host
+      - confirm: Confirm that the quickstart now starts its controller and router, and keeps running.
     samples:
       match:
         - '{"level":"warning","msg":"could not read persisted controller address from ''/home/ops/quickstart/ctrl.yaml'', using flag/default values","time":"2026-11-22T19:35:05.123Z"}'
@@ -470,6 +462,7 @@ signatures:
         expect: a `ziti` process on those ports if one is still running.
         run-on: this host
         warning: another controller or router may use the same ports. Stop only the processes of this quickstart.
+      - confirm: Confirm that those ports are free, and run the quickstart again.
     samples:
       match:
         - '{"level":"warning","msg":"not all nodes stopped within 30s, leaving the environment in place rather than deleting it under a running node","time":"2026-11-22T19:35:05.123Z"}'
@@ -503,7 +496,7 @@ signatures:
     steps:
       - repair: Free space on the log's disk, or restart the program that reads the log.
         for: downstream-handler-error
-      - repair: Set the log level to `info`.
+      - repair: If the log level is `debug` or `trace`, set it to `info`.
         command: '@agent set-log-level info --pid {.pid|the process ID}'
         run-on: the affected host
       - prevent: >-
@@ -531,17 +524,15 @@ signatures:
       - {when: {text: database not open}}
       - {stop: 30s}
     meaning: >-
-      The enforcer in `enforcerName` could not read the database, so service sessions that no policy allows any longer
-      may remain. This check runs again at the next startup.
+      The cleanup could not read the database, so service sessions that no policy allows any longer may remain. It runs
+      again at the next startup.
     causes:
       - cause: A session refers to an API session or identity that was deleted.
         confirmed-by: [not found]
       - cause: The database is closed or corrupt.
         check: read the `cause` field.
     steps:
-      - investigate: >-
-          If the error recurs, run a read-only integrity check. If it finds errors, see `model-reference-missing`.
-        command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
+      - recipe: recipe-repair-integrity
       - confirm: Confirm that the message does not recur at the controller's next startup.
 
   - id: enforcer-not-started
@@ -554,8 +545,7 @@ signatures:
       - could not add revocation enforcer # controller/server/controller.go, from 1.6.15
       - could not add session enforcer # controller/server/controller.go
     capture: [enforcerName, cause]
-    meaning: >-
-      The enforcer in `enforcerName` never started, so expired revocations or API sessions accumulate in the database.
+    meaning: Without that cleanup, expired revocations or API sessions accumulate in the database.
     causes:
       - cause: The `edge.oidc.revocationEnforcerFrequency` setting exceeds one hour.
         if: {text: [could not add revocation enforcer]}
