@@ -16,19 +16,64 @@ diagnoses:
     resolved-summary: '{node} could not load its configuration ({bad.error}). It has since started.'
     causes:
       - {id: nil-not-string, if: {text: ['is nil, not string']}}
-      - {id: no-version, cause: "The file has no top-level `v: 3`.", if: {text: [config version]}}
+      - id: no-version
+        cause: "The file has no top-level `v: 3`."
+        resolved-meaning: "The file had no top-level `v: 3`."
+        if: {text: [config version]}
       - {id: wrong-type, if: {text: ['interface conversion: '], not-text: ['is nil, not string']}}
+      - {id: syntax, if: {text: ['yaml: ']}}
+      - {id: address-format, if: {text: ['error parsing value … [ctrl/options/advertiseAddress]']}}
+      - {id: api-address, if: {text: [as a bind point any instance]}}
+      - {id: timeouts, if: {text: [than heartbeat timeout, than Heartbeat Timeout, Timeout is too low]}}
+      - {id: binding, if: {text: [has no associated factory]}}
     remedy:
       - repair: 'If this is the right file and it is complete, set an unindented `v: 3` at the top.'
         run-on: '{node}'
         for: no-version
       - repair: >-
-          Correct the line or setting that the error names in the configuration file. For a syntax error, check the
-          indentation, quotes and brackets on that line and just above it.
+          Correct the line that the error names in the configuration file. Check the indentation, quotes and brackets
+          there and just above it, and use spaces instead of tabs.
+        command: sudoedit /var/lib/ziti-controller/config.yml
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
-        for: not nil-not-string or no-version or wrong-type
-      - repair: Correct the setting that is empty or of the wrong type. The panic names none, so review recent edits.
+        for: syntax
+      - repair: Write the address in the configuration with its protocol and port.
+        write: |
+          ctrl:
+            options:
+              advertiseAddress: tls:<host>:<port>
+        run-on: '{node}'
+        for: address-format
+      - repair: >-
+          In the configuration, give `edge.api.address` and the `web` entry that serves `edge-client` the same address,
+          the one that clients use.
+        write: |
+          edge:
+            api:
+              address: <host>:<port>
+          web:
+            - bindPoints:
+                - address: <host>:<port>
+        run-on: '{node}'
+        for: api-address
+      - repair: >-
+          In the `cluster` section (`raft` before 1.4), make `electionTimeout` >= `heartbeatTimeout` >=
+          `leaderLeaseTimeout`, as on the other members, or remove all three to use the defaults.
+        run-on: '{node}'
+        for: timeouts
+      - repair: >-
+          Correct or remove that `binding` under `web` in the configuration. The usual ones are `edge-client`,
+          `edge-management`, `edge-oidc`, `fabric` and `health-checks`.
+        run-on: '{node}'
+        for: binding
+      - repair: Correct the setting that the error names, or undo the last edit of the configuration.
+        command: sudoedit /var/lib/ziti-controller/config.yml
+        run-on: '{node}'
+        warning: do not change `db` or `dataDir`, or the controller will start without its data.
+        for: not nil-not-string or no-version or wrong-type or syntax or address-format or api-address or timeouts or binding
+      - repair: >-
+          Correct the setting that is empty or of the wrong type, such as `30` for the duration `30s`. The panic names
+          none, so review recent edits.
         run-on: '{node}'
         warning: do not change `db` or `dataDir`, or the controller will start without its data.
         for: wrong-type
@@ -42,6 +87,9 @@ diagnoses:
         command: '@status ziti-controller'
         expect: running, with no restart since yours. In a cluster, changes work again once most voters are up.
         run-on: each host that you corrected
+      - prevent: >-
+          After a configuration change, restart one controller, and confirm that it stays up before you change the next.
+        for: resolved
     confirm:
       - command: sudo python3 -c 'import sys,yaml; yaml.safe_load(open(sys.argv[1]))' "${CONFIG:?the configuration file}"
         expect: a parse error, unless the fault is an invalid value
@@ -71,6 +119,7 @@ diagnoses:
 
   - id: config-wrong-section
     title: Controller configuration is missing a required section
+    resolved-headline: '{node} failed to start with an incomplete configuration'
     layer: process
     kind: fault
     severity: critical
@@ -107,16 +156,28 @@ diagnoses:
         run-on: '{node}'
         warning: with any other file, the controller starts without its data.
         for: not required-configuration or data-dir
-      - repair: Add the original `dataDir` to the existing `cluster` section (`raft` before 1.4).
+      - repair: Add the original `dataDir`, which holds raft.db, to the existing `cluster` section (`raft` before 1.4).
+        write: |
+          cluster:
+            dataDir: <original-directory>
         run-on: '{node}'
         warning: do not use a different path, or the controller will start without its data.
         for: data-dir
-      - repair: Add the setting that the error names.
+      - repair: >-
+          Add the setting that the error names, copying it from a backup or a working controller. Each dot or slash in
+          its name is one level of indentation.
         run-on: '{node}'
         for: [required-configuration, not signing-cert]
       - repair: Set `cert` and `key` under `edge.enrollment.signingCert`. The error omits `signingCert` from the path.
+        write: |
+          edge:
+            enrollment:
+              signingCert:
+                cert: <signing-ca-certificate>
+                key: <signing-ca-key>
         run-on: '{node}'
         for: signing-cert
+        warning: use the original signing CA; existing router and client certificates depend on it.
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
@@ -177,6 +238,8 @@ diagnoses:
       - name: version that panics
         confidence: likely
         headline: '{node} cannot start: ctrl.options.advertiseAddress is probably missing'
+        resolved-headline: '{node} failed to start, probably without ctrl.options.advertiseAddress'
+        resolved-summary: '{node} panicked on a setting without a value. It has since started.'
         summary: '{node} panicked on a setting without a value, which is usually `ctrl.options.advertiseAddress`.'
         steps: [{see: config-nil-text, at: node, where: {major: ""}}]
 
@@ -193,20 +256,37 @@ diagnoses:
       {node} did not start because it could not open {bad.path|its configuration file}. It has since started.
     causes:
       - {id: permission-denied, if: {text: [permission denied]}}
+      - {id: absent, if: {text: [no such file]}}
     remedy:
       - check: Check the service's configuration path and working directory.
         command: systemctl cat ziti-controller
         expect: the file's path in `ExecStart`. A relative path starts at `WorkingDirectory`.
         run-on: '{node}'
         for: not permission-denied
-      - repair: Correct that path if the file is elsewhere. Otherwise, restore {bad.path|the file} from a backup.
+      - case: a container mounts the file
+        repair: Correct the mount's source path. Docker mounts an empty directory if that path does not exist.
+        for: not permission-denied or absent
+      - case: the file is elsewhere
+        repair: Correct the path in the service's command line.
+        command: sudo systemctl edit --full ziti-controller
+        run-on: '{node}'
+        for: not permission-denied
+      - case: otherwise
+        repair: Restore the configuration file from a backup, or mount the volume that holds it.
         run-on: '{node}'
         warning: >-
           do not generate a new configuration for an existing controller. A different `dataDir` would start it without
           its data.
         for: not permission-denied
-      - repair: Give the service user read access to the file and its directories.
+      - check: Find the file or directory that the service user cannot read.
+        command: sudo namei -l {bad.path|the file}
+        expect: a part of the path that another user, typically root, owns and has closed to others.
         run-on: '{node}'
+        for: permission-denied
+      - repair: Make the service user its owner.
+        command: sudo chown --reference=/var/lib/ziti-controller/ "${BLOCKED:?its path}"
+        run-on: '{node}'
+        warning: change only the controller's own files, never a system directory.
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}
@@ -233,7 +313,7 @@ diagnoses:
     severity: critical
     summary: Another process on {node} is already listening on {taken.address|the port}.
     cause: The controller cannot accept connections there until it is restarted with the address available.
-    resolved-summary: '{node} could not open a listener at startup. It has since started.'
+    resolved-summary: Another process held the port when {node} started. The controller has since started normally.
     causes:
       - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
       - {id: address-already-in, if: {text: [address already in use]}}
@@ -241,7 +321,7 @@ diagnoses:
     remedy:
       - check: Find the process that is using {taken.address|the port}.
         command: '@show-port {taken.address.port|the port}'
-        expect: its name and PID. No row means that the port is free again, so only start the controller.
+        expect: its name and PID. No row means that the port is free now, so there is no process to stop.
         run-on: '{node}'
         for: not cannot-assign-requested or permission-denied
       - case: nothing depends on that process
@@ -252,22 +332,35 @@ diagnoses:
         for: not cannot-assign-requested or permission-denied
         impact: stop
         member: '{.another}'
-      - case: otherwise
+      - case: that process is needed
         repair: Move that process, or the controller's listener, to another port.
         run-on: '{node}'
         warning: a new controller port cuts off every router, client and peer that uses the old one.
         for: not cannot-assign-requested or permission-denied
-      - repair: If the address is not assigned to the host, restore it or correct the listener's bind address.
-        command: ip addr
+      - case: '`ip addr` does not list the address'
+        repair: >-
+          Assign it to the host again, or replace it with `0.0.0.0` (every interface) in `ctrl.listener` or in the
+          `interface` under `web`.
         run-on: '{node}'
         warning: do not change the advertised address, which other nodes use to connect.
         for: not address-already-in or permission-denied
-      - repair: If the port is below 1024, give the service `CAP_NET_BIND_SERVICE`.
+      - case: the port is below 1024
+        repair: Give the service the capability to bind it.
+        command: sudo systemctl edit ziti-controller
+        write: |
+          [Service]
+          AmbientCapabilities=CAP_NET_BIND_SERVICE
         run-on: '{node}'
         for: [not address-already-in or cannot-assign-requested, any]
         risky: true
       - recipe: recipe-start
         with: {node: '{node}'}
+      - confirm: Confirm that the controller now listens on the port.
+        command: '@show-port {taken.address.port|the port}'
+        expect: a row for `ziti`, or for the runtime of its container.
+        run-on: '{node}'
+      - prevent: Keep other services on this host off the controller's ports. They can take one whenever it restarts.
+        for: [resolved, not cannot-assign-requested or permission-denied]
     confirm:
       - command: '@show-ports'
         expect: another process listening on {taken.address}
@@ -281,8 +374,8 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: addr-in-use, at: node, as: taken}]}
-      - {name: bind error not logged, title: Controller cannot open its web listener, confidence: likely, summary: '{node} could not open its web listener. The port may be in use or privileged, or the address may not be assigned to the host.', steps: [{see: web-listener-absent, at: node}]}
-      - {name: address not assigned to the host, title: Controller cannot listen on an address that its host does not have, confidence: certain, headline: '{node} cannot listen on {taken.address}: cannot assign requested address', summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', steps: [{see: addr-not-local, at: node, as: taken}]}
+      - {name: bind error not logged, title: Controller cannot open its web listener, confidence: likely, summary: '{node} could not open its web listener. The port may be in use or privileged, or the address may not be assigned to the host.', resolved-headline: '{node} could not open its web listener', resolved-summary: '{node} could not bind its web port at startup. It has since started.', steps: [{see: web-listener-absent, at: node}]}
+      - {name: address not assigned to the host, title: Controller cannot listen on an address that its host does not have, confidence: certain, headline: '{node} cannot listen on {taken.address}: cannot assign requested address', summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', resolved-headline: '{node} could not listen on {taken.address}', resolved-summary: 'That address was not assigned to the host when {node} started. The controller has since started normally.', steps: [{see: addr-not-local, at: node, as: taken}]}
 
   - id: advertise-address-unresolvable
     title: Controller's advertised hostname does not resolve

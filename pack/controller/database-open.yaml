@@ -193,15 +193,21 @@ signatures:
       - The path points to a different location inside the container or service than in your shell.
       - {id: by-command, if: {text: [agent error performing]}}
     steps:
-      - repair: To join an existing cluster, remove `db:`, which would bootstrap a second one.
+      - case: to join an existing cluster
+        repair: Remove `db:`, which would bootstrap a second one, and restart the controller.
         warning: >-
           a 1.x package or image does not start without `db:`. First turn off its database check, as
           `zlog rules show recipe-start-without-db` describes.
         for: not by-command
-      - repair: To migrate, use the original controller's database.
-      - repair: To rebuild a cluster, restore the latest backup.
+      - case: to migrate a standalone controller
+        repair: Repeat the import with the absolute path of the file that `db:` named in its original configuration.
+      - case: to rebuild a cluster
+        repair: Restore the latest backup.
         command: zlog rules show recipe-restore-alone
         warning: all changes since the backup will be lost.
+      - confirm: Confirm that the cluster has your data.
+        command: ziti edge list identities
+        expect: the identities of the original network.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -224,9 +230,21 @@ signatures:
       - A relative path was resolved against the controller's working directory.
       - The controller runs in a container or has a private temporary directory, so it cannot see the file.
       - An obsolete `db:` setting points to a deleted file.
-    remedy: >-
-      If the cluster already exists, remove `db:`, which would bootstrap a second one; the 1.x package then needs an
-      empty `ExecStartPre=`. To migrate or restore, use the absolute path of a copy that the controller can write.
+      - {id: by-command, if: {text: [agent error performing]}}
+    steps:
+      - case: to start a member of an existing cluster
+        repair: Remove `db:`, which would bootstrap a second cluster, and restart the controller.
+        warning: >-
+          a 1.x package or image does not start without `db:`. First turn off its database check, as `zlog rules show
+          recipe-start-without-db` describes.
+        for: not by-command
+      - case: to migrate or restore
+        repair: Put a copy of the file where the controller can write it, and repeat the import with its absolute path.
+        command: zlog rules show recipe-place-copy
+        warning: an import replaces the data on every member.
+      - confirm: Confirm that the cluster has your data.
+        command: ziti edge list identities
+        expect: the identities of the original network.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -243,14 +261,16 @@ diagnoses:
     resolved-headline: '{node} failed to start without its database directory'
     kind: fault
     severity: critical
-    summary: '{node} did not start because the directory for {gone.path} does not exist.'
+    summary: >-
+      {node} expects its database at {gone.path}. A controller creates a missing database file, but not its directory.
     resolved-summary: '{node} did not start because the directory for {gone.path} did not exist. It has since started.'
     remedy:
       - check: Find the missing part of the path and locate any database files on the host.
         command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
         expect: the first missing directory, and then any database that is elsewhere.
         run-on: '{node}'
-      - repair: Mount the data volume or correct the configured path, then start the controller.
+      - repair: >-
+          Mount the data volume, or set `db:` in the configuration to the file's real path. Then start the controller.
         command: '@start ziti-controller'
         run-on: '{node}'
         warning: >-
@@ -279,9 +299,11 @@ diagnoses:
     title: Controller database is corrupt
     layer: process
     headline: "{node}'s database is corrupt"
+    resolved-headline: "{node}'s database was corrupt"
     kind: fault
     severity: critical
     summary: '{node} found corrupt pages in its database file. The damage is on disk, so a restart does not repair it.'
+    resolved-summary: '{node} found corrupt pages in its database file, and could not run with it.'
     causes:
       - {id: clustered, if: {text: [ctrl-ha.db, raft.db, error starting raft]}}
       - {id: standalone, if: {text: [unable to open controller database], not-text: [ctrl-ha.db, raft.db]}}
@@ -360,6 +382,15 @@ diagnoses:
         run-on: '{node}'
         if: {unknown: lock.path}
       - repair: >-
+          Stop the process that holds the lock, or let it finish if it is a backup. If a service starts it, disable that
+          service or give it its own data directory.
+        command: sudo kill "${PID:?its PID}"
+        run-on: '{node}'
+        warning: do not stop the controller that is serving the network, and do not use `kill -9`.
+        impact: stop
+        member: '{.another}'
+        if: {known: lock.path}
+      - repair: >-
           Stop the extra process: the newer one, unless the older is a leftover. If a service starts it, disable that
           service or give it its own data directory.
         command: sudo kill "${PID:?its PID}"
@@ -367,13 +398,14 @@ diagnoses:
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.
         impact: stop
         member: '{.another}'
+        if: {unknown: lock.path}
       - repair: Start the controller's service, unless it is running.
         command: '@start ziti-controller'
         run-on: '{node}'
         for: any
-      - confirm: Confirm that only one controller is running.
+      - confirm: After a minute, confirm that only one controller is running.
         command: ps -C ziti -o pid,lstart,unit,args
-        expect: one row with `controller run`.
+        expect: one row with `controller run`, which started at least a minute ago.
         run-on: '{node}'
     confirm:
       - command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"

@@ -304,13 +304,21 @@ signatures:
     causes:
       - cause: The path is missing, not writable by the controller or hidden by a private temporary directory.
         confirmed-by: [permission denied, no such file or directory, read-only file system]
-      - cause: The disk is full.
+      - id: no-space
+        cause: The disk is full.
         if: {text: [no space left on device]}
       - cause: Another snapshot was taken within the last minute.
         if: {text: [at most once per minute]}
-    remedy: >-
-      Run `ziti agent controller snapshot-db` without a path to write the snapshot next to the database. Snapshots are
-      limited to one per minute.
+    steps:
+      - repair: 'Make room for a copy of the database: move old logs and dated backups off its volume, or enlarge it.'
+        run-on: the controller's host
+        warning: keep the newest backup, and do not move or delete anything else in the data directory.
+        for: no-space
+      - repair: A minute or more after the last attempt, back up without a path, which writes next to the database.
+        command: '@controller snapshot-db'
+        expect: the backup's path. Copy the file from there, and make any backup job do the same.
+        run-on: the controller's host
+        for: any
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:

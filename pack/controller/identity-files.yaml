@@ -73,9 +73,19 @@ signatures:
       - A renewal was still writing the files, in which case a successful reload follows.
       - The file in the error is truncated or unreadable.
     steps:
+      - check: Check each certificate and key under `identity`. Loading does not verify that they are a pair.
+        command: |-
+          sudo openssl x509 -noout -pubkey -in {.cert|the certificate file};
+          sudo openssl pkey -pubout -in {.key|the key file}
+        expect: the same public key twice. An error shows which file is damaged.
+        run-on: the affected host
       - repair: >-
-          Fix the files and check that the key matches the certificate, which loading does not verify. Then restart
-          the process, unless it has since logged `reloading identity configuration` with no error after it.
+          If a file is damaged or does not match, repeat the renewal or restore both files from a backup. The service
+          user must be able to read them.
+        run-on: the affected host
+        warning: the process cannot start again until they are valid.
+      - repair: >-
+          Restart the process, unless it has since logged `reloading identity configuration` with no error after it.
       - confirm: Confirm that the next reload or restart logs no such error.
     samples:
       match:
@@ -206,11 +216,13 @@ signatures:
 diagnoses:
   - id: identity-file-missing
     title: Controller's certificate or key file is missing or unreadable
+    resolved-headline: '{node} failed to start with an unusable certificate or key file'
     layer: process
     kind: fault
     severity: critical
     summary: '{node} did not start because it could not read {lost.path|a certificate or key file}.'
     cause: The path is set in the controller's configuration file.
+    resolved-summary: '{node} could not load {lost.path|a certificate or key file}. It has since started.'
     causes:
       - {id: permission-denied, if: {text: [permission denied]}}
       - {id: signer, if: {text: ['[edge.enrollment.']}}
@@ -223,14 +235,20 @@ diagnoses:
         repair: Correct its path under `identity` in the configuration, or restore {lost.path|the file}.
         run-on: '{node}'
         for: not permission-denied or signer
-      - case: a server or client certificate is lost
+      - case: a server or client certificate, or its key, is lost
         repair: Reissue it.
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         for: not permission-denied or signer
-      - repair: Give the service user read access to the file and its directories.
+      - check: Find the file or directory that the service user cannot read.
+        command: sudo namei -l {lost.path|the file}
+        expect: a part of the path that another user, typically root, owns and has closed to others.
         run-on: '{node}'
-        warning: do not make a private key world-readable.
+        for: permission-denied
+      - repair: Make the service user its owner. If another application manages the file, configure a copy instead.
+        command: sudo chown --reference=/var/lib/ziti-controller/ "${BLOCKED:?its path}"
+        run-on: '{node}'
+        warning: do not make a private key world-readable, or change a system directory.
         for: permission-denied
       - recipe: recipe-start
         with: {node: '{node}'}
@@ -284,6 +302,7 @@ diagnoses:
 
   - id: identity-key-mismatch
     title: Controller's private key does not match its certificate
+    resolved-headline: TLS handshakes failed because a private key did not match its certificate
     layer: trust
     kind: fault
     severity: critical
@@ -294,7 +313,7 @@ diagnoses:
     remedy:
       - check: Find the controller, router or client at the remote address in the message.
         if: {known: dialed}
-      - check: Compare the public key hashes to find the key that matches the certificate.
+      - check: Compare the public keys of the certificates and keys under `identity` in the configuration.
         command: |-
           sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256;
           sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
@@ -318,9 +337,16 @@ diagnoses:
         for: any
       - repair: Restart the process whose files you changed.
         if: {known: dialed}
-      - recipe: recipe-start
-        with: {node: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'}
+      - repair: Restart the controller to load the matching pair.
+        command: '@restart ziti-controller'
+        run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+        warning: if it exits, read its log. Do not delete or replace its data to make it start.
+        impact: stop
+        member: '{refusal.address.name,refusal.address,node}'
         if: {unknown: dialed}
+        for: any
+      - confirm: >-
+          Confirm that the two hashes are now equal, and that its peers connect again. Startup does not check the key.
     confirm:
       - command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
         expect: two different hashes
@@ -337,6 +363,6 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: identity-key-wrong, at: node}]}
-      - {name: detected by a dialing peer, confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
+      - {name: detected by a dialing peer, confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', resolved-summary: '{node} rejected the controller at {refusal.address}, which was using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
       - {name: reported by its peers, confidence: likely, summary: 'Peers reject {node} because it is using the wrong key.', steps: [{see: own-key-wrong, at: node, times: 2}]}
-      - {name: detected on an incoming connection, confidence: likely, title: Connecting peer's private key does not match its certificate, summary: '{dialed} repeatedly receives connections from a peer that is using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialed, times: 4, in: 5m}]}
+      - {name: detected on an incoming connection, confidence: likely, title: Connecting peer's private key does not match its certificate, summary: '{dialed} repeatedly receives connections from a peer that is using the wrong key.', resolved-summary: '{dialed} received connections from a peer that was using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialed, times: 4, in: 5m}]}

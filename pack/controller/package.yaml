@@ -20,8 +20,9 @@ signatures:
     steps:
       - check: Find the flag in the systemd unit or in `ZITI_ARGS`.
         command: systemctl cat {.unit|the systemd unit, such as ziti-router}; grep ZITI_ARGS /opt/openziti/etc/*/service.env
+        expect: a `--log-*` flag with the value that the error rejects.
         run-on: the affected host
-      - repair: Correct or remove the flag, then start the service.
+      - repair: If you find it, correct or remove it, then start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
 
@@ -59,6 +60,7 @@ signatures:
         repair: Run the bootstrap script to generate the PKI and configuration.
         command: sudo /opt/openziti/etc/controller/bootstrap.bash
         run-on: the controller's host
+      - recipe: recipe-start
     see-also: >-
       The 2.x package has no such check. Instead, `error starting ziti-controller` reports `open config.yml: no such
       file or directory`.
@@ -92,13 +94,12 @@ signatures:
         expect: '`cluster:` or `raft:` if it is clustered, and only `db:` if it is standalone.'
         run-on: the controller's host
       - case: the controller is standalone and its database file exists
-        repair: Give the file the same owner as its directory and restart.
-        command: 'sudo chown --reference={.dir,directory|the directory} {.file,database|the database file} && @restart ziti-controller'
+        repair: Give the file the same owner as its directory.
+        command: sudo chown --reference={.dir,directory|the directory} {.file,database|the database file}
         run-on: the controller's host
         warning: >-
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
           latest backup.
-        impact: stop
         for: not no-db
       - case: the controller is clustered
         repair: Disable the check.
@@ -112,14 +113,18 @@ signatures:
           from that file.
       - case: the controller is clustered
         repair: >-
-          Note when the certificates expire, because they are no longer renewed automatically. Renew them with
-          `--spiffe-id controller/<node-id>`.
+          Note when the certificates expire, because they are no longer renewed automatically. Before then, follow `zlog
+          rules show recipe-controller-certificate`.
         command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
         run-on: the controller's host
       - repair: Start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
         for: any
+      - confirm: After a minute, confirm that the service has stayed up.
+        command: '@status ziti-controller'
+        expect: running, with no restart since yours.
+        run-on: the controller's host
 
   - id: package-service-user-missing
     title: 'Service failed to start: user does not exist (217/USER)'
@@ -229,20 +234,25 @@ signatures:
         if: {text: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]}
       - {id: root-ca-missing, if: {text: [root CA cert not found, root CA key not found]}}
     steps:
-      - repair: Fix the preceding error, then rerun the script.
+      - repair: Fix the error that the script printed before this message.
         for: something-went-wrong
-      - repair: >-
-          To join a cluster, set `ZITI_BOOTSTRAP_CLUSTER` and `ZITI_BOOTSTRAP_DATABASE` to `false`, set
-          `ZITI_CLUSTER_NODE_NAME` and point `ZITI_CLUSTER_NODE_PKI` to a copy of the first controller's PKI.
-        warning: if either is `true`, the script can create a separate cluster. Protect the root CA key in the copy.
+      - repair: To join a cluster, set these in the container environment or answer file.
+        write: |
+          ZITI_BOOTSTRAP_CLUSTER=false
+          ZITI_BOOTSTRAP_DATABASE=false
+          ZITI_CLUSTER_NODE_NAME=<unused-name>
+          ZITI_CLUSTER_NODE_PKI=<copy-of-first-controllers-pki>
+        warning: >-
+          if either of the first two is `true`, the script can create a separate cluster. Protect the root CA key in the
+          copy.
         versions: '>=2.0'
         for: not something-went-wrong
-      - repair: Set the reported variable in the container environment or answer file, then rerun the script.
+      - repair: Set the reported variable in the container environment or answer file.
         warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
           it.
         for: not something-went-wrong or root-ca-missing
-      - confirm: Confirm that the script now finishes without an error.
+      - confirm: Rerun the script, or recreate the container, and confirm that it finishes without an error.
 
   - id: package-cluster-init-failed
     title: Controller bootstrap could not initialize the cluster
@@ -276,12 +286,13 @@ signatures:
         for: no-systemd
       - investigate: Check that the controller is running, and review its log if it is not.
         command: '@status ziti-controller; @log-last ziti-controller 50'
+        expect: a running controller. Otherwise, run zlog on that log and repair the startup first.
         run-on: the controller's host
         for: not no-systemd
       - case: this is the first member of a new cluster
         repair: Initialize it. An `already initialized` error means that this is already done.
-        command: '@cluster init {.user|the username} {.password} {.name}'
-        run-on: the affected host or the service user
+        command: '@cluster init {.user|the username} {.password} {.name|a display name}'
+        run-on: the controller's host
         warning: >-
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
@@ -289,9 +300,13 @@ signatures:
         for: any
       - case: this controller should join an existing cluster
         repair: Add it using a current member's address.
-        command: '@cluster add tls:{.host}:{.port}'
+        command: '@cluster add tls:{.host|the host of that member}:{.port|its control port}'
         run-on: the new controller
         for: any
+      - confirm: Confirm that the controller belongs to a cluster.
+        command: '@cluster list'
+        expect: one leader, and this controller among the members.
+        run-on: the controller's host
     see-also: >-
       The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips
       initialization if `ZITI_PWD` is empty. The script can print `INFO: cluster initialized successfully` even after

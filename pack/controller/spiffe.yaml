@@ -256,12 +256,14 @@ diagnoses:
         expect: a future date, and a URI that ends in `/controller/{node.id|ID}`.
         run-on: '{node|the rejected controller}'
       - case: you find one
-        repair: Restore it, and restart the controller.
+        repair: Back up the current certificate.
+        command: sudo cp -an "${CURRENT:?its path under identity in the configuration}" "$CURRENT".old
+        run-on: '{node|the rejected controller}'
+      - case: you find one
+        repair: Put the earlier one in its place, and restart the controller.
         command: '@restart ziti-controller'
         run-on: '{node|the rejected controller}'
-        warning: >-
-          back up the current one first. The restored one must match the key, and `ZITI_AUTO_RENEW_CERTS=true`
-          overwrites it.
+        warning: the restored certificate must match the key, and `ZITI_AUTO_RENEW_CERTS=true` overwrites it.
         impact: stop
         member: '{node}'
       - case: otherwise
@@ -285,7 +287,7 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: [no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris], at: node}]}
       - {confidence: likely, steps: [{see: trust-domain-panic, at: node}]}
-      - {name: seen by the rejecting peer, confidence: likely, summary: '{refusing} rejected a peer whose certificate has no controller SPIFFE ID.', steps: [{see: no-spiffe-peer, at: refusing}]} # the peer is not logged
+      - {name: seen by the rejecting peer, confidence: likely, summary: '{refusing} rejected a peer whose certificate has no controller SPIFFE ID.', resolved-summary: '{refusing} rejected a peer whose certificate had no controller SPIFFE ID.', steps: [{see: no-spiffe-peer, at: refusing}]} # the peer is not logged
 
   - id: certificate-id-mismatch
     title: Controller certificate's common name and SPIFFE ID do not match
@@ -315,7 +317,8 @@ diagnoses:
           an existing member must keep its ID, or the cluster will reject it. If its ID is the common name, reissue
           the server certificate instead.
       - case: the SPIFFE ID is right
-        repair: Point `identity.cert` to reissued.chain.pem, and renew it yearly.
+        repair: >-
+          Point `identity.cert` to reissued.chain.pem, which is in the CA's `certs` directory, and renew it yearly.
         run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}

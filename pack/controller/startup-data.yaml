@@ -78,6 +78,7 @@ signatures:
         recipe: recipe-rejoin-node
         risky: true
         for: not file-system
+        warning: any change that exists only on this controller will be lost. Do not initialize it after the reset.
     see-also: If another controller process holds the files open, startup hangs without a message.
 
   - id: upgrade-backup-failed
@@ -146,9 +147,10 @@ signatures:
         if: {text: [gz reader, unexpected EOF]}
     steps:
       - repair: >-
-          Free disk space or fix permissions while the controller keeps running. The leader resends the snapshot
-          automatically.
+          If the disk is full or another user owns the files, correct that while the controller keeps running. The
+          leader resends the snapshot automatically.
         command: df -h {.datadir,node.datadir|the cluster.dataDir path}; sudo ls -l {.datadir,node.datadir|the cluster.dataDir path}
+        expect: room for two more copies of `ctrl-ha.db`, and the service user as the owner of every file.
         run-on: this controller's host
         warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
@@ -169,6 +171,7 @@ signatures:
         risky: true
       - recipe: recipe-rejoin-node
         risky: true
+      - confirm: Confirm that this member lists the same identities and services as the leader.
 
   - id: restore-swap-failed
     title: Controller could not replace its database with a restored backup
@@ -295,15 +298,18 @@ signatures:
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop
-      - prevent: Report the message and any stack trace at https://github.com/openziti/ziti/issues.
-      - check: >-
-          If this began with an upgrade and no `Migrated` message has followed, roll back to the last working version.
+      - check: If this began with an upgrade, check whether the database was migrated.
         command: "@log ziti-controller | grep 'Migrated'"
+        expect: no line since the upgrade, in which case you can reinstall the last working version.
         run-on: the controller's host
         warning: >-
-          do not roll back after a migration; the older version rejects the database. See
-          `older-program-on-newer-database` first.
+          do not roll back after a migration; the older version rejects the database. See `zlog rules show
+          db-version-unsupported` first.
       - recipe: recipe-start
+      - confirm: After a minute, confirm that the service has stayed up.
+        command: '@status ziti-controller'
+        expect: running. Otherwise, report the message and any stack trace at https://github.com/openziti/ziti/issues.
+        run-on: the controller's host
 
   - id: import-without-leader
     title: Controller could not import a database because no leader was elected
@@ -325,7 +331,7 @@ signatures:
       - case: this controller should join an existing cluster
         repair: >-
           Remove `db:` from its configuration. The 1.x Linux package then needs the override in
-          `package-check-refuses-clustered`.
+          `zlog rules show recipe-start-without-db`.
         run-on: the controller's host
       - case: it is the first member of a new or restored cluster
         repair: Set `raft.minClusterSize` to 1.

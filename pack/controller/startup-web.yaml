@@ -5,6 +5,7 @@ signatures:
   - id: controller-did-not-start
     aliases: [fabric-create-failed, edge-create-failed, fabric-exited-error]
     title: Controller failed to start
+    resolved-headline: '{nodes} failed to start'
     category: controllers
     severity: critical
     program: controller
@@ -23,6 +24,7 @@ signatures:
     meaning: >-
       The reason is in `cause` or at the end of `error`. `error starting ziti-controller` points to the config file,
       `unable to create` to the database, certificates or cluster, and `exited with error` usually to a port.
+    resolved-meaning: The controller exited during its startup, so it served no clients or routers in that time.
     causes:
       - cause: A setting, file or certificate is invalid.
         check: read the error after its last colon.
@@ -106,8 +108,8 @@ signatures:
     capture:
       listen-port: {field: text, regex: 'listen tcp \S*:(\d+): '}
     meaning: >-
-      A `web` entry is not being served. If its listener failed to bind, 2.0 and later then panic with `invalid memory
-      address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
+      Clients cannot reach the APIs of that `web` entry. If its listener failed to bind, 2.0 and later then panic with a
+      nil pointer dereference, which is only a side effect.
     causes:
       - id: address-already-in
         cause: Another process is using the port.
@@ -131,7 +133,7 @@ signatures:
       - {id: cannot-assign-requested, if: {text: [cannot assign requested address]}}
       - {id: stopped-serving, if: {text: [error running server]}}
     steps:
-      - repair: Fix the error at the end of the message, which stopped the listener, and restart the controller.
+      - repair: Restart the controller to reopen the listener.
         command: '@restart ziti-controller'
         run-on: the controller's host
         warning: any other listeners of this controller are unavailable during the restart.
@@ -165,6 +167,10 @@ signatures:
         impact: stop
         for: permission-denied
         risky: true
+      - confirm: Confirm that the controller listens on the port.
+        command: '@show-port {.port,listen-port|the port}'
+        expect: a row for `ziti`, or for the runtime of its container.
+        run-on: the controller's host
     see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
       starting server NAME: error listening: …` and keep running without that API.
@@ -200,6 +206,10 @@ signatures:
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         for: any
+      - confirm: Confirm that the service now listens on the port.
+        command: '@show-port {.port}'
+        expect: a row for `ziti`, or for the runtime of its container.
+        run-on: '{.at|the affected host}'
 
   - id: web-protocol-twice
     title: Two listeners use the same port and protocol
@@ -221,9 +231,15 @@ signatures:
         command: sudo grep -nE '(interface|bind|address):' {.configuration|the configuration file}
         expect: two entries with the same port.
         run-on: '{.at|the affected host}'
-      - repair: Merge the two entries, or move the newer one to another port, then restart the service.
+      - repair: Merge the two entries, or move the newer one to another port.
         run-on: in the configuration
         warning: do not change a port that routers and clients already use; they would lose connectivity.
+      - repair: Restart the service.
+        command: '@restart {.unit|the systemd unit, such as ziti-router}'
+        run-on: '{.at|the affected host}'
+        warning: if it is still running, this drops its connections.
+        impact: stop
+        for: any
     see-also: In 2.0 and later, a nil pointer panic follows (`web-port-not-opened`).
 
   - id: web-address-not-in-certificate
@@ -252,38 +268,20 @@ signatures:
       - cause: The controller was upgraded from a version before 1.4, which skipped this check.
         check: the config file has not changed.
     steps:
-      - check: List the certificate's SANs.
-        command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
-        expect: the names that `address` may use.
+      - case: clients use a name that the error lists as valid
+        repair: >-
+          Set `address` under `web` to it, and `edge.api.address` if it has the same value. Then start the controller.
+        command: '@start ziti-controller'
         run-on: the controller's host
-      - case: clients use one of those names
-        repair: Set `address` to it, and `edge.api.address` if it has the same value. Then start the controller.
-        run-on: in the configuration
         warning: enrolled clients keep dialing their current name, and stay locked out unless the certificate has it.
       - case: otherwise
-        repair: Back up the current certificate.
-        command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
+        repair: Reissue the server certificate with its existing SANs plus the new name.
+        command: zlog rules show recipe-controller-certificate
+        warning: keep the same CA and SPIFFE ID, or routers, clients and peers will reject the new certificate.
+      - confirm: After a minute, confirm that the service has stayed up.
+        command: '@status ziti-controller'
+        expect: running, with no restart since yours.
         run-on: the controller's host
-      - case: otherwise
-        repair: >-
-          Set `ZITI_AUTO_RENEW_CERTS=false` for an image or the 1.x package, or the next startup may overwrite the new
-          certificate.
-        run-on: the controller's host
-        warning: you must then renew the certificates yourself within a year, or clients will reject the controller.
-      - case: otherwise
-        repair: >-
-          Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
-          and start the controller. Set `IP_ADDRESSES` if it needs IP SANs.
-        command: '@pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip "${IP_ADDRESSES-}" --allow-overwrite'
-        run-on: the controller's host
-        warning: >-
-          use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
-          controller/NODE_ID`, or the controller will not start.
-      - case: otherwise
-        repair: Add the new name to the package's renewal service, if it has one, so that the name is not dropped.
-        command: sudo systemctl edit --full ziti-controller-cert-renewal.service
-        run-on: the controller's host
-        versions: '>=2.0'
     see-also: >-
       The same check on the control channel address logs `provided value for ctrl/options/advertiseAddress is
       invalid`.
@@ -324,17 +322,39 @@ signatures:
       - cause: >-
           An address is not HOST:PORT, a timeout has no unit, a TLS version is invalid, or the indentation is wrong.
         check: read the end of the error.
+      - {id: console-options, if: {text: [must be supplied]}}
     steps:
-      - repair: Add the key that the error names to that entry's `identity` section.
+      - repair: >-
+          Complete that `web` entry's `identity` section. You can copy `cert` and `key` from the top-level `identity`.
+        write: |
+          identity:
+            cert: <client-certificate>
+            key: <client-key>
+            server_cert: <server-certificate>
+            server_key: <server-key>
+            ca: <ca-bundle>
         run-on: '{.at|the affected host}'
         for: error-parsing-identity
-      - repair: Correct the entry with the logged binding or index (counted from 0).
+      - repair: >-
+          Under `web` in the configuration, correct the setting at the end of the error. An index in the error counts
+          entries from 0.
         run-on: '{.at|the affected host}'
-        for: not error-parsing-identity
+        for: not error-parsing-identity or console-options
+      - repair: Give that binding the directory of the console's files and, for `spa`, its URL path.
+        write: |
+          options:
+            location: <console-directory>
+            path: zac
+        run-on: '{.at|the affected host}'
+        for: console-options
       - repair: Start the service.
         command: '@start {unit,.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         for: any
+      - confirm: After a minute, confirm that the service has stayed up.
+        command: '@status {unit,.unit|the systemd unit, such as ziti-router}'
+        expect: running, with no restart since yours.
+        run-on: '{.at|the affected host}'
 
   - id: config-value-unreadable
     aliases: [router-config-value-unusable]
@@ -409,12 +429,18 @@ signatures:
         check: the error states the limit.
         if: {not-text: [duration, between number between, messageQueueSize, eventQueueSize, is missing, must provide, be map, be a map, be a list, must be a string, logLevel]}
     steps:
-      - repair: Add or correct the value, or remove an optional setting to use its default.
+      - repair: >-
+          In the configuration file, correct the setting that the error names, or remove an optional one to use its
+          default. Write durations with a unit, such as `30s`, and numbers without quotes.
         run-on: '{.at|the affected host}'
       - repair: Start the service.
         command: '@start {.unit|the systemd unit, such as ziti-router}'
         run-on: '{.at|the affected host}'
         for: any
+      - confirm: After a minute, confirm that the service has stayed up.
+        command: '@status {.unit|the systemd unit, such as ziti-router}'
+        expect: running, with no restart since yours.
+        run-on: '{.at|the affected host}'
     see-also: >-
       This usually appears in the `error` field of `error starting ziti-controller` or
       `error loading ziti router config`. `[dialer]` means an item in the router's `dialers` list.
@@ -447,6 +473,10 @@ signatures:
         repair: Restore it from a backup.
       - case: only the version is missing or mistyped
         repair: 'Set an unindented `v: 3` at the top.'
+      - repair: Start the service.
+        command: '@start {.unit|the systemd unit, such as ziti-router}'
+        run-on: '{.at|the affected host}'
+        for: any
 
   - id: enrollment-signer-not-loaded
     title: Controller cannot load its enrollment signing certificate
@@ -506,7 +536,9 @@ signatures:
         check: the prefix appears in the logged path.
         if: {not-text: ['open : no such file']}
     steps:
-      - repair: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
+      - repair: >-
+          If `identity.ca` is missing or has a `file:` or `pem:` prefix, set it to the absolute path of the CA bundle.
+          Then start the controller.
         command: '@start ziti-controller'
         run-on: the controller's host
 
@@ -526,13 +558,16 @@ signatures:
       - cause: The key is Ed25519, or uses a curve other than P-256, P-384 or P-521.
         check: run `openssl x509 -noout -text -in SERVER_CERT | grep -A2 "Public Key Algorithm"`.
     steps:
-      - check: Check the key type. RSA, P-256, P-384 and P-521 are supported.
+      - check: Check the key type.
         command: openssl x509 -noout -text -in {.server-cert|the server certificate} | grep -A2 "Public Key Algorithm"
+        expect: an unsupported type, such as ED25519. Only RSA, P-256, P-384 and P-521 work.
         run-on: the controller's host
       - repair: >-
-          Issue a server certificate with a new RSA key and the same SANs, using a new file name to preserve the old
-          pair. Set `IP_ADDRESSES` if it has IP SANs.
-        command: '@pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip "${IP_ADDRESSES-}"'
+          If it is unsupported, issue a server certificate with a new RSA key and the same SANs. Set `IP_ADDRESSES` if
+          it has IP SANs.
+        command: |-
+          @pki create server --pki-root {.pki-root|the PKI directory} --ca-name {.ca|the name of its CA} \
+            --server-file {.new|an unused file name} --dns {.names|its comma-separated hostnames} --ip "${IP_ADDRESSES-}"
         run-on: the controller's host
         warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id

@@ -83,17 +83,30 @@ signatures:
         if: {text: [source db has no default admin identity]}
       - cause: No leader was elected within ten seconds of the bootstrap.
         if: {text: [did not bootstrap in time]}
+      - {id: not-the-file, if: {text: [did not bootstrap in time, bootstrap only works on new clusters]}}
     steps:
-      - repair: If this controller should join an existing cluster, remove `db:`. Otherwise, fix the error and restart.
+      - case: this controller is, or should become, a member of an existing cluster
+        repair: >-
+          Remove `db:` from its configuration. A 1.x package or image then needs `zlog rules show
+          recipe-start-without-db`.
+        run-on: the controller's host
         warning: >-
           a valid `db:` on a joining controller bootstraps a second cluster. Do not empty the data directory of a
           cluster that is in use.
-      - repair: >-
-          Remove `db:` once the migration succeeds. The 1.x Linux package then needs the override in
-          `package-check-refuses-clustered`.
-      - repair: If the new cluster starts without the data, import the standalone database.
+      - case: you are migrating it to a new cluster
+        repair: Set `db:` to the absolute path of the standalone database, which the service user must be able to write.
+        run-on: the controller's host
+        for: not not-the-file
+      - repair: Start the controller.
+        command: '@start ziti-controller'
+        run-on: the controller's host
+        for: any
+      - repair: If you are migrating and the new cluster starts without the data, import the standalone database.
         command: zlog rules show recipe-restore-cluster
         warning: this replaces the data on every member.
+      - confirm: Once the controller is in its cluster, confirm that it has your data.
+        command: ziti edge list identities
+        expect: the identities of the original network. Then remove any remaining `db:`, as in the first step.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

@@ -65,6 +65,7 @@ signatures:
         command: zlog rules show recipe-controller-certificate
         warning: keep the cluster's CA, the SANs and the SPIFFE ID, or peers will reject the new certificate.
         risky: true
+      - confirm: Confirm that the peer connects, and that `error decrypting message` is no longer logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -170,16 +171,29 @@ signatures:
       The client requested a protocol that this port does not serve. Routers and peer controllers request `ziti-ctrl`;
       API clients request `h2` or `http/1.1`.
     causes:
-      - cause: A router or peer controller is dialing a port with no control listener, such as the web API port.
+      - id: wants-control
+        cause: A router or peer controller is dialing a port with no control listener, such as the web API port.
         if: {text: [ziti-ctrl]}
-      - cause: An API client is dialing the control port.
+      - id: wants-api
+        cause: An API client is dialing the control port.
         if: {text: [h2, http/1.1]}
-      - cause: A router's advertised link or edge address points to the wrong port.
+      - id: wants-router
+        cause: A router's advertised link or edge address points to the wrong port.
         if: {text: [ziti-link, ziti-edge]}
       - One of two listeners sharing the port failed to start at the last restart.
-    remedy: >-
-      Compare the client's target address with the controller's `ctrl.listener` and `web[].bindPoints`, or with the
-      router's link and edge listeners.
+    steps:
+      - repair: >-
+          Give the connecting node the port of the controller's `ctrl.listener`, and restart that node. A router has the
+          address in `ctrl.endpoint` and in its saved endpoints file.
+        for: wants-control
+      - repair: Give the connecting client the port under `web` in the controller's configuration.
+        for: wants-api
+      - repair: >-
+          Make each of the router's link and edge listeners advertise a port that leads to it, and restart the router.
+        for: wants-router
+      - check: If the port is right, run zlog on this node's log since its last startup, to find a listener that failed.
+        for: any
+      - confirm: Confirm that the client connects, and that this message stops.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -191,6 +205,7 @@ signatures:
 diagnoses:
   - id: certificate-refused-by-many
     title: Clients are rejecting the server certificate
+    resolved-headline: Clients rejected {node}'s server certificate
     layer: trust
     program: any
     kind: fault
@@ -200,6 +215,9 @@ diagnoses:
     cause: >-
       A client does that if a certificate has expired, is from a different CA or is missing a SAN. Only the clients'
       logs show which.
+    resolved-summary: >-
+      Clients repeatedly aborted the TLS handshake after receiving the certificate. Only their logs show whether it had
+      expired, was from a different CA or was missing a SAN.
     remedy:
       - check: Check the certificate's SANs, validity dates and issuer.
         command: |-
