@@ -86,3 +86,4 @@ verbs:
   - {verb: "ziti", flags: [--version]}
   - {verb: "ziti ops db add-debug-admin", min: 3, max: 3}
   - {verb: "ziti edge enroll", max: 1, flags: [--jwt, -j, --out, -o]}
+  - {verb: "ziti edge update ext-jwt-signer", min: 1, max: 1, flags: [-a, -c, -l]}
