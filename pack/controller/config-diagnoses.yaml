@@ -444,7 +444,8 @@ diagnoses:
         repair: Restore the old address, {change.old}, restart the controller and stop here.
         run-on: '{change.member}'
         if: {known: change.leader, unknown: change.irreplaceable}
-      - repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
+      - case: to keep the old address
+        repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
         warning: >-
           if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
           addresses, then move one controller at a time.
@@ -463,11 +464,11 @@ diagnoses:
           voter: '{change.voter}'
           non-voter: '{change.non-voter}'
         if: {known: change.leader, unknown: change.irreplaceable}
-      - recipe: recipe-move-member
+      - case: to use the new address
+        recipe: recipe-move-member
         with:
           do: >-
-            If you want the new address, add {change.member} again with it. The certificate's SANs must include that
-            address. The controller keeps its data.
+            Add {change.member} again with that address, which its certificate's SANs must include. It keeps its data.
           node: '{change.member}'
           address: '{change.new}'
           other: '{change.other}'
