@@ -243,3 +243,8 @@ func (o *observation) delay() time.Duration {
 	}
 	return 0
 }
+
+// awaitedController reports whether o is a router's request for a circuit that timed out.
+func (o *observation) awaitedController() bool {
+	return o.step == "controller" && o.reason == dialreason.NoAnswer
+}

@@ -7,6 +7,7 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/model/health"
@@ -127,11 +128,27 @@ func (l *ledger) endOfOutage(start int, isFresh func(int) bool) (end int, recove
 		case hasWorked && pause > maxOutagePause:
 			return end, true
 		}
-		if hasWorked && next.delay() == 0 {
+		if hasWorked && next.delay() == 0 && !l.hasOnlyLateTimeoutsFrom(end) {
 			succeeded.merge(&after.dialCount)
 			worked = after.last
 		}
 	}
+}
+
+// areLateFailures reports whether the failures up to last may be of dials that began before the successes resumed, and
+// whether the successes then outlasted a timeout. The dials that are waiting at a repair time out among the first
+// successes, which does not make the fault intermittent.
+func areLateFailures(resumed, last, lastSuccess time.Time) bool {
+	return last.Sub(resumed) <= routerWait && lastSuccess.Sub(last) > routerWait
+}
+
+// hasOnlyLateTimeoutsFrom reports whether all failures from position i on are late, and are timeouts.
+func (l *ledger) hasOnlyLateTimeoutsFrom(i int) bool {
+	end := len(l.failures)
+	if !areLateFailures(l.successes[i].first, l.failures[end-1].at, l.successes[end].last) {
+		return false
+	}
+	return generic.Every(l.failures[i:], func(f failure) bool { return f.isTimeout() || f.awaitedController() })
 }
 
 // isRecovery reports whether some successes in a row are too many to be chance, after an outage in which some dials

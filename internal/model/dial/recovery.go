@@ -92,6 +92,8 @@ func (n *Network) RecoveryOf(service string, from, last time.Time) (rec ServiceR
 	failures := &health.Outage{From: from, Last: last}
 	switch p := n.nextWorkingPeriod(service, last); {
 	case p == nil:
+	case reason != "" && p.From.Before(last) && areLateFailures(p.From, last, p.Last): // those of other services
+		rec.Dialed, _ = health.FirstBetween(signs, last, time.Time{})
 	case reason == "" || p.From.Before(last): // the periods do not know these failures, whose lines are not traced
 		rec.Dialed = failures.NextSuccess(signs)
 	default:

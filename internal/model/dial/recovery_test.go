@@ -105,3 +105,43 @@ func TestRouterReturned(t *testing.T) {
 		}
 	}
 }
+
+func TestRecoveryOf_LateTimeouts(t *testing.T) {
+	const timeout = "unsure unanswered"
+	for name, c := range map[string]struct {
+		why       string
+		successes []int // in seconds; dials fail until 100
+		recovered bool
+	}{
+		"the last dials began before the repair": {timeout, []int{85, 95, 150}, true},
+		"a router awaited its controller":        {"controller no-answer", []int{85, 95, 150}, true},
+		"the next timeout is not yet due":        {timeout, []int{85, 95, 115}, false},
+		"they began after a success":             {timeout, []int{55, 95, 150}, false},
+		"they were rejected at once":             {"host nobody-hosts", []int{85, 95, 150}, false},
+	} {
+		var lines []*event.Match
+		for n := 0; n <= 100; n += 10 {
+			lines = append(lines, failedDial("anna", n+1, second(n), "client", c.why, "service wiki"))
+		}
+		for _, n := range c.successes {
+			lines = append(lines, successfulDial("ben", n, second(n), "client", "service wiki"))
+		}
+		got := newNetwork(endingAt(second(160), lines)...).RecoveryOf("wiki", second(0), second(100)).Dialed
+		if got.IsZero() == c.recovered {
+			t.Errorf("%s: recovered at %v", name, got)
+		}
+	}
+}
+
+func TestRecoveryOf_IncidentOutlastsFailuresOfService(t *testing.T) {
+	lines := failedDials("client", "unsure unanswered", "service wiki", minuteRange(0, 10, 1)...)
+	for n := 610; n <= 800; n += 10 {
+		lines = append(lines, successfulDial("ben", n, second(n), "client", "service wiki"))
+	}
+	n := newNetwork(lines...)
+	for last, want := range map[int]time.Time{635: second(640), 695: {}} {
+		if got := n.RecoveryOf("wiki", second(0), second(last)).Dialed; !got.Equal(want) {
+			t.Errorf("the incident lasts %ds: recovered at %v, want %v", last, got, want)
+		}
+	}
+}
