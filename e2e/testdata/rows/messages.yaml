@@ -8,6 +8,10 @@ peer-connected: '{"level":"info","msg":"peer connected","peerAddr":"tls:$1.test:
 peer-fails: '{"level":"error","msg":"failed to heartbeat to","peer":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: $2"}'
 peer-dial-fails: '{"level":"error","msg":"unable to get or connect raft peer channel","address":"tls:$1.test:6262","error":"error dialing peer tls:$1.test:6262: i/o timeout"}'
 elected: '{"level":"info","msg":"entering leader state"}'
+peer-connected-at: '{"level":"info","msg":"peer connected","peerAddr":"tls:$2:6262","peerId":"$1"}'
+follows: '{"level":"info","msg":"entering follower state","leader-address":"tls:$1.test:6262","leader-id":"$1"}'
+campaigns: '{"level":"info","msg":"entering candidate state","term":"$N"}'
+read-only: '{"level":"info","msg":"peer $1 has version $2, not matching local version {}, entering read-only mode"}'
 leaderless: '{"level":"warning","msg":"cluster running without leader for longer than configured threshold","timeSinceLeader":"60s"}'
 other-cluster: '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:$1.test:6262: local cluster id aaaa1111 doesn''t match peer cluster id bbbb2222)"}'
 
@@ -56,6 +60,9 @@ control-dialed: |
   {"level":"info","endpoint":"tls:$1.test:6262","msg":"successfully connected to controller"}
   {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}
   {"level":"info","msg":"received server hello, replying"}
+control-dialed-at: |
+  {"level":"info","endpoint":"tls:$2:6262","msg":"successfully connected to controller"}
+  {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}
 control-back: |
   {"level":"info","_context":"u{reconnecting}->i{$1/a1} @tls:$1.test:6262","msg":"reconnected"}
   {"level":"info","msg":"resending link states after reconnect","ctrlId":"$1"}

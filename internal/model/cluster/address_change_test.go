@@ -72,3 +72,18 @@ func TestQuorumLost_InfersVotersFromDials(t *testing.T) {
 		}
 	}
 }
+
+func TestIsAbandoned_LogsBeginAtTheMove(t *testing.T) {
+	const old = "tls:10.0.0.2:6262"
+	for listed, want := range map[string]bool{"tls:10.0.0.5:6262": true, old: false} {
+		hist := logtest.Build(
+			"members-changed@ctrl1 0s command=3 peer=ctrl2 servers=[{Suffrage:Voter~ID:ctrl1~Address:tls:10.0.0.1:6262}]",
+			"members-changed@ctrl1 1s command=0 peer=ctrl2 address="+listed+
+				" servers=[{Suffrage:Voter~ID:ctrl2~Address:"+listed+"}]",
+			"unreachable@ctrl1 10s peer=ctrl2 why=timeout address="+old,
+		)
+		if got := hist.IsAbandoned(old); got != want {
+			t.Errorf("listed at %s: got %v, want %v", listed, got, want)
+		}
+	}
+}
