@@ -1,11 +1,13 @@
 package status
 
 import (
+	"net"
 	"slices"
 	"strings"
 	"time"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/input/inventory"
 	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
@@ -61,7 +63,7 @@ func (c Connection) seenBy(hist *history.History, name, peer string, since time.
 		// A client has one API session for all controllers, and a router with one controller does not name it.
 		hasOnePeer := c.Kind == diagnosis.Authentication || (c.Kind == diagnosis.ControlChannel && span.Peer == "")
 		isPeerImplied := hasOnePeer && name == c.From
-		if isPeerImplied || isSameNode(hist.Inventory, span.Peer, peer) {
+		if isPeerImplied || leadsTo(hist.Inventory, span, peer) {
 			return stateOfSpan(hist, name, span, since)
 		}
 	}
@@ -87,19 +89,34 @@ func stateOfSpan(hist *history.History, node string, span *health.Span, since ti
 	return State{}
 }
 
-func isSameNode(inv *inventory.Inventory, a, b string) bool {
-	if a == b || isHostOf(a, b) || isHostOf(b, a) {
+// leadsTo reports whether the other end of a span is a node, given by its name, its ID or its hostname.
+func leadsTo(inv *inventory.Inventory, span *health.Span, node string) bool {
+	if span.Peer == node || isNamedAfter(span.Peer, node) || isHostOfPeer(node, span) {
 		return true
 	}
 	return slices.ContainsFunc([]inventory.Kind{inventory.Router, inventory.Controller}, func(k inventory.Kind) bool {
-		e := inv.Find(k, a)
-		return e != nil && (e == inv.Find(k, b) || e.Name == b)
+		e := inv.Find(k, span.Peer)
+		return e != nil && (e == inv.Find(k, node) || e.Name == node)
 	})
 }
 
-// isHostOf reports whether a hostname is named after a node, as ctrl1.example.com is. Failures log the hostname, and
-// successes the ID.
-func isHostOf(hostname, node string) bool {
-	label, _, isQualified := strings.Cut(hostname, ".")
-	return isQualified && label == node
+// isHostOfPeer reports whether the other end of a span runs on a host. Failures log the hostname, and many successes
+// only the ID. A logged address must agree, because ctrl.a.example and ctrl.b.example are named alike.
+func isHostOfPeer(hostname string, span *health.Span) bool {
+	address := span.Instance
+	if span.Kind == diagnosis.RaftPeer {
+		address = span.Match.Capture(capture.Address)
+	}
+	host, _, err := net.SplitHostPort(strings.TrimPrefix(address, "tls:"))
+	if err == nil && host != hostname {
+		return false
+	}
+	return isNamedAfter(hostname, span.Peer)
+}
+
+// isNamedAfter reports whether the first label of a hostname is the name of a node, as in ctrl1.example.com.
+func isNamedAfter(hostname, node string) bool {
+	host, _, _ := strings.Cut(hostname, ":")
+	label, _, isQualified := strings.Cut(host, ".")
+	return isQualified && label == node && net.ParseIP(host) == nil
 }

@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/model/cluster"
 	"zlog/internal/model/health"
 	"zlog/internal/model/history"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
 )
 
@@ -22,16 +24,20 @@ type Member struct {
 
 func (m Member) stateIn(hist *history.History, since time.Time) State {
 	var seen State // by the other members
+	lastFailure := since
 	for _, peer := range hist.Nodes {
-		for _, span := range slices.Backward(hist.RaftSpans(peer)) {
-			if m.isPeerOf(span) {
-				seen = later(seen, stateOfSpan(hist, peer.Name, span, since))
-				break
-			}
+		state := m.seenBy(hist, peer, since)
+		if state.Condition == Failing && hasFollowedSince(hist, peer, state.Line.LastAt) {
+			lastFailure = event.Later(lastFailure, state.Line.LastAt)
+			continue
 		}
+		seen = later(seen, state)
+	}
+	if since = lastFailure; seen.Condition == Working && seen.Line.LastAt.Before(since) {
+		seen = State{}
 	}
 	if seen.Condition == Failing {
-		since, seen.Says = seen.Line.LastAt, seen.Line.Node+" cannot reach "+m.Name
+		since, seen.Says = event.Later(since, seen.Line.LastAt), seen.Line.Node+" cannot reach "+m.Name
 	} else if seen.Condition == Working {
 		seen.Says = seen.Line.Node + " reached " + m.Name
 	}
@@ -50,12 +56,32 @@ func (m Member) stateIn(hist *history.History, since time.Time) State {
 	return seen
 }
 
+// seenBy returns the state of the member according to the log of a peer.
+func (m Member) seenBy(hist *history.History, peer *nodes.Node, since time.Time) State {
+	for _, span := range slices.Backward(hist.RaftSpans(peer)) {
+		if m.isPeerOf(span) {
+			return stateOfSpan(hist, peer.Name, span, since)
+		}
+	}
+	return State{}
+}
+
+// hasFollowedSince reports whether a controller became a working follower from about a time on. Only candidates and
+// leaders dial their peers, so no success will follow the dials that failed before.
+func hasFollowedSince(hist *history.History, n *nodes.Node, since time.Time) bool {
+	role := hist.PeriodsOf(n.Name).At(n.Last).Role
+	if role.Name != process.Follower || since.Sub(role.Since) > cluster.MaxVoteDelay {
+		return false
+	}
+	return ownState(hist, n, since).Condition == Working
+}
+
 // isPeerOf reports whether a span is about the member, whose name may be its ID, its address or its hostname.
 func (m Member) isPeerOf(span *health.Span) bool {
 	if span.Peer == m.Name || span.Instance == m.Name {
 		return true
 	}
-	return strings.HasSuffix(span.Peer, ":"+m.Name) || isHostOf(m.Name, span.Peer)
+	return strings.HasSuffix(span.Peer, ":"+m.Name) || isHostOfPeer(m.Name, span)
 }
 
 // ownState returns what the log of a member shows after since. Only a leader with a quorum can make it apply an entry.

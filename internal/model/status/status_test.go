@@ -172,3 +172,32 @@ func TestOf_Member(t *testing.T) {
 		row{"it crashes on its own", restarted + ", 09:10 fatal", "fails 09:10: ctrl2 exited abnormally"},
 	)
 }
+
+func TestOf_FollowerNoLongerDialsMember(t *testing.T) {
+	const failed = controller + "07:01 peer-connected ctrl2, 09:01 campaigns, 09:02 peer-fails ctrl2 EOF, "
+	const unreachable = "fails 09:02: ctrl1 cannot reach ctrl2"
+	check(t, status.Member{Name: "ctrl2"},
+		row{"the candidate becomes a follower", failed + "09:03 follows ctrl3, 09:04 controller-runs", ""},
+		row{"the member last worked before", failed + "09:03 follows ctrl3, 09:04 controller-runs; " +
+			"ctrl2: 07:00 controller-starts ctrl2, 09:01 controller-runs", ""},
+		row{"it applies no entry", failed + "09:03 follows ctrl3", unreachable},
+		row{"it becomes the leader", failed + "09:03 elected, 09:04 controller-runs", unreachable},
+	)
+}
+
+func TestOf_HostsThatAreNamedAlike(t *testing.T) {
+	const dialed, reached = "er1: 09:05 control-dialed-at ", controller + "09:05 peer-connected-at "
+	check(t, status.Connection{Kind: diagnosis.ControlChannel, From: "er1", To: "ctrl.a.example"},
+		row{"the same host", dialed + "ctrl ctrl.a.example", "works 09:05: er1 connected to ctrl.a.example"},
+		row{"another domain", dialed + "ctrl ctrl.b.example", ""},
+		row{"another domain and ID", dialed + "west ctrl.b.example", ""},
+	)
+	check(t, status.Connection{Kind: diagnosis.ControlChannel, From: "er1", To: "10.0.0.1:6262"},
+		row{"another IP address", dialed + "west 10.0.0.2", ""},
+		row{"an ID like its first byte", "er1: 09:05 control-back 10", ""},
+	)
+	check(t, status.Member{Name: "ctrl.a.example"},
+		row{"the member's host", reached + "ctrl ctrl.a.example", "works 09:05: ctrl1 reached ctrl.a.example"},
+		row{"a member in another domain", reached + "ctrl ctrl.b.example", ""},
+	)
+}

@@ -184,5 +184,8 @@ func (in *incident) mayPersistInSilence() bool {
 	if in.rules.Diagnosis(in.was.ID) != nil && in.outlastsActivity() {
 		return true
 	}
+	if len(in.identity.Members) > 0 && len(in.lacking) > 0 { // a follower logs nothing about a member that is down
+		return true
+	}
 	return len(in.identity.Services) > 0 || in.lacksLogs() || in.blamesRouter()
 }

@@ -58,3 +58,28 @@ func TestFollowUp_AnsweredQueryProvesResolver(t *testing.T) {
 		row{"a name is only registered", before + ", 09:12..09:15 name-registered wiki", "still-there", ""},
 	)
 }
+
+// Recorded clusters apply entries although their members have entered read-only mode.
+func TestFollowUp_WritesDoNotProveThatVersionsMatch(t *testing.T) {
+	const (
+		before = "ctrl1: 07:00 controller-starts ctrl1, 07:01 read-only ctrl2 v1.6.9, 09:00 router-accepted er1; " +
+			"ctrl2: 07:00 controller-starts ctrl2, 07:01 read-only ctrl1 v1.6.8, 09:00 router-accepted er1"
+		writes = "09:21..09:23/2s controller-runs"
+		first  = "ctrl1: " + writes + "; ctrl2: "
+		again  = "09:20 controller-starts ctrl2, 09:20:05 read-only ctrl1 v1.6.8, 09:20:06 controller-runs"
+	)
+	check(t, before,
+		row{"both members apply entries", first + writes, "too-early", ""},
+		row{"one restarts with the same version, and catches up", first + again, "still-there", ""},
+	)
+}
+
+func TestFollowUp_SilentFollowerProvesNothingAboutMember(t *testing.T) {
+	const before = "ctrl1: 07:00 controller-starts ctrl1, 07:00:05 elected, 07:01 peer-connected ctrl2, " +
+		"09:00..09:12/10s peer-fails ctrl2 connection_refused"
+	const after = "ctrl1: 09:13 follows ctrl3, 09:14..10:30/20s controller-runs"
+	check(t, before,
+		row{"the leader stepped down", after, "too-early", ""},
+		row{"the member connects to it", after + ", 09:20 peer-connected ctrl2", "mended", ""},
+	)
+}
