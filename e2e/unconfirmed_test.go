@@ -109,3 +109,15 @@ func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
 		}
 	}
 }
+
+// An unconfirmed finding sends the reader to its rule for the commands, so the rule must show their warning too.
+func TestUnconfirmed_RuleShowsWarningOfRecipe(t *testing.T) {
+	t.Parallel()
+	const rule = `signatures: [{id: duplicate-name, steps: [{recipe: recipe-move-data, warning: call Anna first.}]}]`
+	name := filepath.Join(t.TempDir(), "site.yaml")
+	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, out, _ := runZlog(t, "", "rules", "show", "duplicate-name", "--rules", name)
+	checkText(t, out, "Anna", "")
+}

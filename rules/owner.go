@@ -40,9 +40,10 @@ type claim struct {
 	confirmed, possible []Cause           // of sig
 	inner               innerError
 
-	isLocalError     bool // the reason is in the host itself, such as a full disk
-	reasonHasSteps   bool
-	reasonNamesCause bool // it says what is wrong, and not only that a connection failed
+	isLocalError           bool // the reason is in the host itself, such as a full disk
+	reasonHasSteps         bool
+	reasonOnlyInvestigates bool
+	reasonNamesCause       bool // it says what is wrong, and not only that a connection failed
 }
 
 // chooseAdviser returns the one rule whose steps the reader gets.
@@ -65,6 +66,8 @@ func (l *LineContext) chooseAdviser(c claim) adviser {
 		return bySignature // it expects this error, so the reason has nothing to repair
 	case c.isLocalError && l.set.RetrySettings(c.sig) == nil && slices.ContainsFunc(c.steps, repairsDamage):
 		return bySignature // a failed write leaves damage that no retry undoes
+	case !canRepair && len(c.steps) > 0 && c.reasonOnlyInvestigates:
+		return bySignature // it knows better where to look
 	case !canRepair, c.inner == decidingCause, c.inner == knownCause && presumesCause:
 		return byReason
 	case c.reasonNamesCause && c.sig.Operation != "":
@@ -90,6 +93,8 @@ func (l *LineContext) advise(m *Meaning, c claim) {
 	var forConfirmed int
 	c.steps, forConfirmed = l.selectSteps(l.withOwnUnit(l.offered(c.sig.Steps.Get())), lineAdvice)
 	c.reasonHasSteps, c.isLocalError = len(m.Steps) > 0, m.Reason != nil && m.Reason.Owner == "self"
+	c.reasonOnlyInvestigates = generic.Every(m.Steps,
+		func(st diagnosis.Step) bool { return st.Purpose == diagnosis.ToInvestigate })
 	if len(c.confirmed) == 0 {
 		c.inner = l.judgeInnerError(c.sig, m.Reason)
 	}

@@ -11,6 +11,7 @@ reasons:
   - {id: no-host, summary: no such host, class: dns, meaning: Unknown., texts: [no such host], steps: [{repair: Fix DNS.}]}
   - {id: refused, summary: refused, class: refused, meaning: Down., texts: [connection refused], steps: [{repair: Listen.}]}
   - {id: full, summary: full, class: resource, owner: self, meaning: Full., texts: [no space left], steps: [{repair: Free.}]}
+  - {id: closed, summary: closed, class: refused, meaning: Closed., texts: [is closed], steps: [{investigate: Search.}]}
 actions: [{name: start, args: [unit], command: 'start {unit}'}]
 recipes:
   - {id: recipe-renew, title: Renew, steps: [{do: Issue.}, {do: Install.}]}
@@ -51,6 +52,7 @@ func TestDescribe_OneRuleSuppliesTheSteps(t *testing.T) {
 		"the error names a cause":      {planFor(t, "no such host", own), "Fix DNS. Test."},
 		"it only says what failed":     {planFor(t, "connection refused", own), "Open. Test."},
 		"the rule has no repair":       {planFor(t, "connection refused", "[{check: Look.}]"), "Listen."},
+		"nor has the reason":           {planFor(t, "is closed", "[{check: Look.}]"), "Look."},
 		"it has a confirmed cause":     {planFor(t, "proxy: no such host", "[{repair: Open.}, {repair: Bypass., for: proxied}]"), "Bypass."},
 		"it places the error itself":   {planFor(t, "no such host", placed), "Fix DNS. Restart."},
 		"there is no error to place":   {planFor(t, "cannot connect", placed), "Restart."},

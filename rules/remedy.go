@@ -71,7 +71,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 		if st.ForInnerError && st.Do == "" {
 			st.Do = "Fix the error that the message reports."
 		}
-		for _, text := range proseOf(st) {
+		for _, text := range append(proseOf(st), &st.Summary, &st.Risk) {
 			*text = stripFallbacks(*text)
 		}
 		place, manner := fill.SplitRunOn(st.Machine)

@@ -91,7 +91,7 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 		causes = append(causes, diagnosis.AlternativeCause{Cause: c.String(), Check: check})
 	}
 	tw.sections(summary.CauseList("Possible causes", causes, true))
-	tw.stepList("Steps", diagnosis.AskForBranch(set.ExpandSteps(s.Steps.Get()), nil))
+	tw.stepList("Steps", ruleSteps(set, s.Steps.Get()))
 	tw.ruleSection("See also", s.SeeAlso.Get())
 	tw.writeUnwrappedSection("References", s.References)
 
@@ -120,10 +120,15 @@ func (tw *termWriter) signatureRule(set *rules.Set, s *rules.Signature) {
 	tw.writeUnwrappedSection("Lines that must not match", s.Samples.Get().NoMatch)
 }
 
+func ruleSteps(set *rules.Set, list []rules.RemediationStep) []diagnosis.Step {
+	steps := diagnosis.AskForBranch(set.ExpandSteps(list), nil)
+	return diagnosis.WarnInRecipes(steps, len(steps))
+}
+
 func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	tw.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
 	tw.ruleText(d.Summary, d.Cause)
-	tw.stepList("Steps", diagnosis.AskForBranch(set.ExpandSteps(d.Remedy.Get()), nil))
+	tw.stepList("Steps", ruleSteps(set, d.Remedy.Get()))
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
 		checks = append(

@@ -124,7 +124,10 @@ signatures:
     meaning: >-
       Controllers older than 0.33 cannot handle metrics from routers running exactly 0.33.0. The fix is in the router.
     steps:
-      - prevent: Upgrade the routers to 0.33.1 or later.
+      - repair: Upgrade the routers to 0.33.1 or later.
+      - repair: Start the controller if it is still down.
+        command: '@start ziti-controller'
+        run-on: the affected host
 
   - id: defect-ziti-1791
     title: Dial timeout is misreported as ROUTER_ERR_GENERIC
@@ -166,7 +169,10 @@ signatures:
     bug: {issue: openziti/ziti#1725, fixed: [0.32.2]}
     meaning: A configured `entityChange` subscription received an event with no parent-event flag.
     steps:
-      - prevent: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
+      - repair: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
+      - repair: Start the controller if it is still down.
+        command: '@start ziti-controller'
+        run-on: the affected host
 
   - id: defect-ziti-1523
     title: Bootstrap member that starts late is never added to the cluster

@@ -106,6 +106,7 @@ signatures:
           with a working claim, devices authenticate only by external ID, so set it on each of the CA's identities
           first. Without a claim, only enrolled certificates are accepted.
       - confirm: Confirm that a device with a certificate from this CA can enroll and authenticate.
+      - prevent: Upgrade the controllers to at least 1.6.18 or 2.0.1, whichever is in or follows your release series.
 
   - id: defect-ziti-3658
     title: 'Controller cannot join the cluster: hello message too big'

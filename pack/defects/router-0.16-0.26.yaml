@@ -64,7 +64,10 @@ signatures:
     bug: {issue: openziti/edge#1055, fixed: [0.25.13], since: '0.25.11'}
     meaning: The panic occurs when both connections use the same API session.
     steps:
-      - prevent: Upgrade the router to 0.25.13 or later.
+      - repair: Upgrade the router to 0.25.13 or later.
+      - repair: Start the router if it is still down.
+        command: '@start ziti-router'
+        run-on: the affected host
 
   - id: defect-edge-1025
     title: Router panics when a service is removed before its terminator exists
@@ -94,7 +97,10 @@ signatures:
     bug: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
     meaning: The first data sent to a client of a listener with the `proxy` binding triggers the crash.
     steps:
-      - prevent: Upgrade the router to 0.25.8 or later.
+      - repair: Upgrade the router to 0.25.8 or later.
+      - repair: Start the router if it is still down.
+        command: '@start ziti-router'
+        run-on: the affected host
 
   - id: defect-edge-1002
     title: Router panics when its control channel reconnects

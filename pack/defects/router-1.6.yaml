@@ -323,7 +323,10 @@ signatures:
     bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - prevent: Upgrade the router to 1.6.6 or later, or run the arm64 build on a 64-bit OS.
+      - repair: Upgrade the router to 1.6.6 or later, or run the arm64 build on a 64-bit OS.
+      - repair: Start the router if it is still down.
+        command: '@start ziti-router'
+        run-on: the affected host
 
   - id: defect-sdk-golang-754-2
     same-as: defect-sdk-golang-754

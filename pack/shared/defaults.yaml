@@ -18,7 +18,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     docker compose logs, Test-NetConnection, Resolve-DnsName, Get-Content, Select-String, curl.exe, ziti edge show,
     ziti fabric inspect, nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor,
     timedatectl, ziti agent cluster list, ziti agent list, kubectl get, kubectl describe, kubectl logs, dmesg, pgrep,
-    command -v, docker compose ps, sha256sum, printenv]
+    command -v, docker compose ps, sha256sum, printenv, mtr, ziti fabric validate]
   ignore: # the client's end of a connection is never the address to test
     - '\b(?:client_)?src_addr\[[^\]]*\]'
   patterns:

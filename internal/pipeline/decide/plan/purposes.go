@@ -152,7 +152,8 @@ func (d *draft) onlyPrevents(i int) bool {
 		return false
 	}
 	repairs := withPurpose(diagnosis.ToRepair)
-	return slices.ContainsFunc(d.Remediation[:i], repairs) && !slices.ContainsFunc(d.Remediation[i:], repairs)
+	endsOutage := func(st diagnosis.Step) bool { return repairs(st) || st.StartsStopped && !d.hasCrashed() }
+	return slices.ContainsFunc(d.Remediation[:i], endsOutage) && !slices.ContainsFunc(d.Remediation[i:], repairs)
 }
 
 // leads reports whether the finding is a problem in its own right.
@@ -235,3 +236,7 @@ func repeats(st, restore diagnosis.Step) bool {
 }
 
 func (d *draft) settleChoices() { d.Remediation = diagnosis.SettleChoices(d.Remediation) }
+
+func (d *draft) warnInShortRecipes() {
+	d.Remediation = diagnosis.WarnInRecipes(d.Remediation, diagnosis.MaxInlineSteps)
+}

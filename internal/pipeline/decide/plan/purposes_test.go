@@ -125,3 +125,12 @@ func TestRestoreOnce(t *testing.T) {
 		{"another way to restore starts nothing", kept(restore, startToo), 2},
 	})
 }
+
+func TestOrderForOngoing_PreventionAfterStart(t *testing.T) {
+	start := step{Do: "Restore.", Purpose: diagnosis.ToRestore, StartsStopped: true}
+	ordered, steps := after((*draft).orderForOngoing), having(start, prevent, confirm)
+	check(t, []row{
+		{"the restore ends the outage", ordered("failed 0", steps), "Restore. Confirm. Prevent."},
+		{"a crash would recur", ordered("failed 0", steps, crashed), "Restore. Prevent. Confirm."},
+	})
+}

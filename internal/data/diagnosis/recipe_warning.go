@@ -1,0 +1,36 @@
+package diagnosis
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/base/textutil"
+)
+
+// WarnInRecipes gives the first step of each recipe of at most maxLength steps the warning of the step that includes
+// it. Otherwise, only a summary of the recipe shows that warning.
+func WarnInRecipes(steps []Step, maxLength int) []Step {
+	return ReplaceRecipes(steps, func(_ *Step, recipe []Step) bool {
+		if RecipeLength(recipe) <= maxLength {
+			addWarning(recipe, recipe[0].Risk)
+		}
+		return false
+	})
+}
+
+// addWarning adds to the first of some steps the sentences of a warning that none of them has.
+func addWarning(steps []Step, warning string) {
+	for sentence := range strings.SplitAfterSeq(warning, ". ") {
+		sentence = strings.TrimSpace(sentence)
+		hasSentence := func(st Step) bool {
+			return strings.Contains(strings.ToLower(st.Danger), strings.ToLower(strings.TrimSuffix(sentence, ".")))
+		}
+		switch first := &steps[0]; {
+		case slices.ContainsFunc(steps, hasSentence):
+		case first.Danger == "":
+			first.Danger = LowerFirstWord(sentence)
+		default:
+			first.Danger = textutil.AppendSentence(first.Danger, UpperFirst(sentence))
+		}
+	}
+}
