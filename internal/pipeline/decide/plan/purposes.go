@@ -152,7 +152,9 @@ func (d *draft) onlyPrevents(i int) bool {
 		return false
 	}
 	repairs := withPurpose(diagnosis.ToRepair)
-	endsOutage := func(st diagnosis.Step) bool { return repairs(st) || st.StartsStopped && !d.hasCrashed() }
+	endsOutage := func(st diagnosis.Step) bool {
+		return repairs(st) || strings.HasPrefix(st.Script, "@start ") && !d.hasCrashed()
+	}
 	return slices.ContainsFunc(d.Remediation[:i], endsOutage) && !slices.ContainsFunc(d.Remediation[i:], repairs)
 }
 
