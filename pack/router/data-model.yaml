@@ -577,6 +577,9 @@ signatures:
         command: '@restore-owner ziti-router'
         run-on: the router's host
         for: not not-serialized
+      - repair: If the router runs in a container, mount its volume read-write, and let the container's user write to it.
+        if: {only-for: [docker, kubernetes]}
+        for: not not-serialized
       - investigate: Report the error as a bug.
         for: not-serialized
       - confirm: Confirm that the router no longer logs this error. It retries every 30 seconds by default.

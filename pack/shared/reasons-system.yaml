@@ -460,10 +460,10 @@ reasons:
         expect: little available memory if the host is short of it. Otherwise, the process reached a limit of its own.
         run-on: '{.at|the affected host}'
         if: {only-for: [linux]}
-      - repair: >-
-          Add memory or stop unneeded processes. If the host has enough, raise the service's `MemoryMax` or `TasksMax`,
-          or the container's limit.
+      - repair: Add memory or stop unneeded processes.
         warning: stopping a process disconnects its users. Do not stop a process just because it is large.
+      - repair: If the host has enough, raise the service's `MemoryMax` or `TasksMax`, or the container's limit.
+        if: {only-for: [linux]}
 
   - id: message-too-long
     summary: UDP message too long
