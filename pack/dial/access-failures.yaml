@@ -32,7 +32,9 @@ diagnoses:
         repair: >-
           Allow the device's values in the check, or remove the check from the policy in the console. For an OS check,
           use `ziti edge update posture-check os`; `mac`, `domain` and `process` have their own subcommands.
-        warning: a relaxed check applies to every policy that uses it.
+        warning: >-
+          a relaxed check applies to every policy that uses it. An update replaces its list of values, so include the
+          current ones, or other devices lose access.
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
     confirm:
       - command: ziti edge list posture-checks 'true limit none'
@@ -339,7 +341,7 @@ diagnoses:
         command: ziti edge list identities 'name="{dial.client|the name}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
-        repair: Enable it in the console, or wait until its `disabledUntil` time.
+        repair: Enable it (`zlog rules show recipe-enable-identity`), or wait until its `disabledUntil` time.
         risky: true
       - case: it was deleted by mistake
         repair: Create it again, with a token to enroll the tunneler.

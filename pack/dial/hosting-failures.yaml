@@ -449,9 +449,9 @@ diagnoses:
       - restore: Start the router, unless it was stopped on purpose.
         command: '@start ziti-router'
         run-on: '{dial.egress|the terminating router}'
-      - confirm: Confirm that the service has a terminator again.
-        command: ziti edge list service terminators {dial.service|the service}
-        expect: at least one row.
+      - confirm: Confirm that the router is back, and then connect to {dial.service|the service}.
+        command: ziti edge list edge-routers 'limit none'
+        expect: true in its ONLINE column.
       - investigate: Find out who or what stopped {dial.egress|the router}.
         for: resolved
       - prevent: Host each service through at least two routers.
@@ -696,9 +696,11 @@ diagnoses:
       - repair: If the hosting application is not running, start it.
         run-on: '{dial.host|the hosting tunneler}'
         for: stopped
-      - check: Ask the routers which terminators they no longer have.
-        command: ziti fabric validate terminators
-        expect: the ID of each invalid terminator.
+      - check: Ask the routers which of the service's terminators they no longer have.
+        command: ziti fabric validate terminators --filter 'service.name="{dial.service}" or service="{dial.service}"'
+        expect: >-
+          the ID of each stale one, with the state InvalidUnknownTerminator. The state Unknown means only that its
+          router did not answer.
       - repair: If the stale terminator remains, delete it.
         command: ziti edge delete terminator "${TERMINATOR:?its ID}"
         warning: deleting a working terminator stops dials to its host.
@@ -731,7 +733,7 @@ diagnoses:
         command: ziti edge list identities 'name="{dial.host|the name}"' -j
         expect: one identity, with `disabled` false. An empty list means that it was deleted.
       - case: it is disabled and should have access
-        repair: Enable it in the console, or wait until its `disabledUntil` time.
+        repair: Enable it (`zlog rules show recipe-enable-identity`), or wait until its `disabledUntil` time.
         risky: true
       - case: it was deleted by mistake
         repair: Create it again, with a token to enroll the tunneler.

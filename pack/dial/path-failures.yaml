@@ -155,7 +155,9 @@ diagnoses:
         recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
       - case: a manually created terminator has a mistyped binding or address
-        repair: Create a replacement, and then delete the faulty one.
+        repair: >-
+          Create a replacement, and then delete the faulty one. Use `udp:` for a UDP server, and add the `--binding`,
+          `--cost` and `--instance-id` that it should keep.
         command: |-
           ziti fabric create terminator {dial.service|the service} {dial.egress|the name of its router} \
             tcp:{.server|the host and port of the backend server} &&
@@ -244,7 +246,7 @@ diagnoses:
         repair: Raise the connection timeouts of firewalls, VPNs and load balancers on the path.
       - confirm: After the link would usually have failed, confirm that it has stayed up.
         command: "@log-recent ziti-router 24h | grep 'link closed'"
-        expect: no lines since the repair.
+        expect: no line since the repair with the ID of {link.to|the other router} in `routerId`.
         run-on: '{link.from|one of the routers}'
       - investigate: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
         for: resolved

@@ -143,7 +143,7 @@ network:
       steps:
         - repair: >-
             Add {names} to `allowedPortRanges` in the host config. If a port should stay blocked, remove it from the
-            intercept config instead.
+            intercept config instead. `ziti edge list service configs SERVICE` shows their names.
           command: |-
             ziti edge show config {.config|the name of that config} > config.json &&
             vi config.json &&

@@ -24,7 +24,7 @@ signatures:
       - {id: tunnel-create-terminator, if: {text: [tunnel.create.terminator]}}
     steps:
       - repair: Find the policy that the router's identity lacks for the service, and follow that answer.
-        command: ziti edge policy-advisor identities {routerId} -q | zlog
+        command: ziti edge policy-advisor identities {routerId} {.service} -q | zlog
         for: tunnel-create-terminator
       - check: If the operation is a health event, investigate only if the failures persist.
         for: not tunnel-create-terminator

@@ -77,7 +77,8 @@ diagnoses:
       - check: Look for the router's ID, {unknown.router|which its log shows at startup}.
         command: ziti fabric list routers 'limit none'
         expect: >-
-          no row if it was deleted. If ONLINE is true, the rejected router may be an outdated copy on a second host.
+          no row if it was deleted. If ONLINE is true, either a second host runs an outdated copy of the router, or the
+          controllers' databases differ.
         for: not rejected-by-router
       - case: the issuer is a firewall or proxy
         repair: >-
@@ -312,7 +313,7 @@ diagnoses:
         command: ping -c 100 -i 0.2 {.controller|the controller hostname}
         expect: 0% packet loss. Otherwise, repair the network path.
         run-on: '{node}'
-      - investigate: If no packets are lost, diagnose the controller's log for why it closes the connection.
+      - investigate: If the network is not at fault, diagnose the controller's log for why it closed the connection.
         command: '@log-recent ziti-controller 1h | zlog'
         run-on: the host of the controller
       - confirm: After an hour, list the disconnects again, and confirm that there are no new ones.
@@ -384,4 +385,4 @@ diagnoses:
       # At startup, a 2.0 router learns of more controllers and redials each: up to three disconnects in 3s.
       - {confidence: likely, steps: [{see: [router-disconnected, router-replaced], at: node, times: 8, in: 10s, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
       - {name: duplicate router identity, confidence: likely, summary: '{node} repeatedly rejected router {broke.router} because its identity was already connected.', resolved-summary: '{node} repeatedly rejected router {broke.router} while its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
-      - {confidence: possible, headline: 'Router {broke.router} may have an unstable control channel', summary: '{node} logged {broke.count} disconnects and replacements of the connection of router {broke.router}.', steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
+      - {confidence: possible, headline: 'Router {broke.router} may have an unstable control channel', resolved-headline: 'Router {broke.router} may have had an unstable control channel', summary: '{node} logged {broke.count} disconnects and replacements of the connection of router {broke.router}.', steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}

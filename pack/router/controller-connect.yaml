@@ -164,9 +164,11 @@ signatures:
         expect: '`tls:<host>:<port>` for every member.'
         run-on: the controller's host
       - case: a member's address is wrong
-        repair: Give that member a valid address; the router cannot override it.
+        repair: >-
+          Correct that member's `ctrl.options.advertiseAddress`, restart it, and record the new address in the cluster.
         command: zlog rules show recipe-move-member
-        warning: that procedure restarts the member, so check first that the other voters have quorum.
+        warning: >-
+          the name must be in its certificate's SANs. Before the restart, check that the other voters have quorum.
       - case: otherwise
         repair: >-
           Make sure that `ctrl.endpoint` is correct in the router's config. Then move the endpoints file aside and
@@ -208,22 +210,8 @@ signatures:
       - cause: A firewall or NAT device silently dropped the connection.
         check: the connection always drops after the same interval.
     steps:
-      - check: Check whether the controller is running.
-        command: '@status ziti-controller'
-        expect: it is running. Otherwise, start it.
-        run-on: the controller's host
-        for: stopped
-      - check: Check that the router can reach the controller; it reconnects automatically.
-        command: '@test-port {.host} {.port}'
-        expect: >-
-          a successful connection. If it is refused or times out, restore the route or the firewall rule for that port.
-        run-on: the router's host
-      - repair: If the port is reachable, diagnose the controller's log for a hang or overload, and follow that answer.
-        command: '@log-recent ziti-controller 1h | zlog'
-        run-on: the controller's host
-      - confirm: Confirm that the router has connected.
-        command: ziti fabric inspect connected-routers
-        expect: the router in every controller's list.
+      - recipe: recipe-reach-controller
+        with: {controller: '{.host}', control-port: '{.port}'}
     see-also: >-
       `{quote:router-connected}` marks recovery. Before 2.1.0, a router may keep a dead control channel
       for about 15 minutes without logging this message (openziti/ziti#4247).
@@ -332,19 +320,21 @@ recipes:
     purpose: repair
     summary: Find out whether the controller is down, unreachable or rejecting the router, which redials automatically.
     steps:
-      - check: Test the controller's address, which is under `ctrl:` in the router's config.
+      - check: >-
+          Test the controller's control port. Its address is in the router's endpoints file or, without one, under
+          `ctrl:` in its config.
         command: '@test-port {controller|the controller hostname} {control-port|its control port}'
         expect: a connection, a refusal or a timeout.
         run-on: the router's host
       - case: the connection is refused
-        repair: Start the controller.
+        repair: Start the controller. If it is already running, correct the address or the firewall rule.
         command: '@start ziti-controller'
         run-on: the controller's host
       - case: the test fails in another way
         repair: >-
           Bring the controller's host back online, or restore the DNS record, route or firewall rule for that address.
       - case: it connects
-        repair: Find out why the controller does not accept the router, and follow that answer.
+        repair: Diagnose the controller's log for a rejection, a hang or an overload, and follow that answer.
         command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
       - confirm: Confirm that the router has connected.

@@ -217,9 +217,7 @@ signatures:
       - prevent: Upgrade the controller or the router, whichever is older.
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: sync-strategy
-      - confirm: Confirm that the router has synchronized with the controller.
-        command: ziti edge list edge-routers 'limit none' -j
-        expect: '`isOnline` true and `syncStatus` SYNC_DONE for the router.'
+      - confirm: Confirm that the router has logged `finished synchronizing api sessions` since the last error.
 
   - id: router-crashed-on-message
     title: Router panicked while handling a controller message
@@ -570,7 +568,9 @@ signatures:
     steps:
       - check: Check for free space, and who owns the router's files.
         command: 'df -h; @list-data ziti-router'
-        expect: free space, and files that belong to the service account. If the disk is full, make room.
+        expect: >-
+          free space, and files that belong to the service account. If the disk is full, make room. If the directory is
+          read-only, mount it read-write.
         run-on: the router's host
         for: not not-serialized
       - repair: If another user owns the files, give them back to the service account.

@@ -249,7 +249,7 @@ signatures:
         expect: a successful connection. "Refused" means that nothing listens there, and a timeout suggests a firewall.
         run-on: "{.at|the router's host}"
         for: [not too-many-open, connect-fails]
-      - repair: If that fails, start the backend server, or open its port in the firewall.
+      - repair: If the backend server does not accept connections, start it, or open its port in the firewall.
         for: [not too-many-open, connect-fails, server-down, any]
         risky: true
       - repair: If the server's name is right, restore its DNS record, or fix the router's resolver.
@@ -258,10 +258,7 @@ signatures:
       - repair: >-
           If the server is at a different address, correct it in the service's host.v1 config or static terminator.
           127.0.0.1 is the router itself.
-        command: ziti edge list service configs {.service,serviceId|the service}
-        expect: >-
-          the host config's name. Save it with `ziti edge show config NAME > config.json`, edit it, and apply it with
-          `ziti edge update config NAME -f config.json`.
+        command: zlog rules show recipe-correct-backend-address
         for: not too-many-open
     see-also: >-
       In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
@@ -494,5 +491,5 @@ signatures:
           a successful connection. A refusal means that nothing listens there, and a timeout suggests a firewall.
         run-on: the router's host
         for: connect-fails
-      - repair: If the test fails, start the controller, or restore the route or firewall rule for that port.
+      - repair: If the controller is unreachable, start it, or restore the route or firewall rule for its control port.
     see-also: The controller logs `timeout creating routes` with the same `circuitId`.

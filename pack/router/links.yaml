@@ -178,7 +178,7 @@ signatures:
     meaning: >-
       No heartbeat response arrived for 30 seconds. Circuits on an unresponsive link stall, and it closes after a minute
       (`link.heartbeats.closeUnresponsiveTimeout`).
-    resolved-meaning: The peer router's heartbeat responses stopped arriving, so the circuits on that link stalled.
+    resolved-meaning: The peer router's heartbeat responses stopped arriving, which stalled any circuits on that link.
     causes:
       - cause: The peer's host is down or suspended, or the network path has failed.
         check: find the link from `channelId` in `ziti fabric list links`.
@@ -233,8 +233,8 @@ signatures:
         expect: a row with both routers and the status up.
         for: no-link
       - repair: >-
-          If it is down or keeps failing, test the peer's link port. `ziti fabric list routers`
-          shows it under Listeners.
+          If the link is down or keeps failing, test the peer's link port. `ziti fabric list routers` shows it under
+          Listeners.
         command: '@test-port {.link-host|the link address} {.link-port|its port}'
         expect: >-
           a successful connection. If it is refused, start the peer; if it times out, restore the route or firewall
@@ -413,9 +413,7 @@ signatures:
         command: '@restart ziti-router'
         run-on: the router's host
         warning: restarting drops all connections through this router.
-      - confirm: Confirm that the link comes up. The next dial can take five minutes.
-        command: ziti fabric list links 'true limit none'
-        expect: a row with both routers and the status up.
+      - confirm: Ten minutes after the restart, confirm that the router no longer logs this error.
 
   - id: link-bookkeeping
     title: Cleanup of a closed or duplicate link

@@ -122,8 +122,8 @@ signatures:
         if: {not-text: [not found, was found but, invalid SAN URI]}
     steps:
       - repair: >-
-          Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
-          named in the message.
+          Correct the value that the message names, or add a `csr` section with all of the router's addresses. It
+          belongs directly under `edge:` or, without that section, at the top level.
         command: 'sudo grep -n -A14 csr: {.configuration|the configuration file}'
         write: |
           csr:
@@ -337,8 +337,8 @@ signatures:
         if: {not-text: [error parsing … address in listener config, must provide, must express, must be an integer, "missing 'bind'"]}
     steps:
       - repair: >-
-          Correct the entry that the message names. This is a minimal section; a router that only dials needs no
-          `listeners`.
+          Correct the entry that the message names, and keep any `groups`. This is a minimal section; a router that only
+          dials needs no `listeners`.
         command: sudo grep -n -A12 '^link' {.configuration|the configuration file}
         write: |
           link:

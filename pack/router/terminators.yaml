@@ -145,7 +145,7 @@ signatures:
       - repair: If a hosting application was rejected, restart it. A router retries automatically.
       - confirm: Confirm that the service is hosted.
         command: ziti edge list terminators 'limit none'
-        expect: a row for the service on this router within 3 minutes.
+        expect: a row for the service on the rejected router within 3 minutes.
     see-also: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
   - id: terminator-request-for-foreign-one
@@ -230,7 +230,7 @@ signatures:
         for: [not rate-limited, stopped]
       - check: Check that the HA cluster has a leader, if you run one.
         command: '@cluster list'
-        expect: one leader.
+        expect: one leader. Otherwise, run zlog on the logs of all controllers.
         run-on: any controller's host
       - repair: If a controller is stopped, start it.
         command: '@start ziti-controller'
@@ -238,7 +238,9 @@ signatures:
         for: not rate-limited
       - confirm: Confirm that no stale terminators remain.
         command: ziti fabric validate terminators
-        expect: no invalid terminator.
+        expect: >-
+          no state that begins with Invalid. The router does not retry every removal, so delete a leftover with `ziti
+          edge delete terminator ID`.
     see-also: >-
       Dials fail with `host for terminator address … not found`. The router retries after `remove terminator failed`
       or `unable to queue`. Otherwise, delete what remains with `ziti fabric validate terminators --fix-invalid`.
@@ -276,7 +278,7 @@ signatures:
 
   - id: host-lost-bind-access
     title: Hosting identity lost bind access to a service
-    resolved-headline: Hosting identity had no bind access to {services|a service} for {duration}
+    resolved-headline: Hosting identity lost bind access to {services|a service}
     category: circuits
     severity: warning
     program: router
@@ -288,7 +290,7 @@ signatures:
     capture: [serviceId, serviceName, terminatorId, identityId, connId, error]
     harmless-note: This is expected if an administrator just revoked the access.
     meaning: The router closed the terminator and, in 2.0.1 and later, its active circuits.
-    resolved-meaning: The router closed the terminator, so the identity received no dials until it could bind again.
+    resolved-meaning: The router closed the terminator, so the identity stopped receiving dials through it.
     causes:
       - cause: The Bind policy was changed or deleted.
         check: run `ziti edge policy-advisor identities` with the hosting identity and the logged service.
@@ -428,6 +430,7 @@ signatures:
     steps:
       - repair: 'If the router should run a tunneler, enable it. Otherwise, remove its `binding: tunnel` listener.'
         command: ziti edge update edge-router {routerId,node.routerId|the router ID} --tunneler-enabled=true
+        warning: this gives the router an identity, which gains the access of every policy for `#all`.
         for: not-a-tunneler
       - repair: Diagnose the controller's log for a rejected request, which the router may see only as a timeout.
         command: '@log-recent ziti-controller 1h | zlog'

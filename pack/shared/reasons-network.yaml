@@ -361,8 +361,8 @@ reasons:
       - investigate: Read the peer's log to find out why it closed the connection.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         expect: >-
-          a shutdown, a crash or a rejection at that time. If there is none, a proxy or load balancer on the path closed
-          the connection.
+          a shutdown, a crash or a rejection at that time. If there is none, suspect a proxy or load balancer on the
+          path.
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 
@@ -396,8 +396,8 @@ reasons:
       - investigate: Read the peer's log, which is the only one that records the reason.
         command: '@log-since {.peer-unit|the systemd unit of the peer} "{.time}"'
         expect: >-
-          a shutdown, a crash or a rejection at that time. If there is none, a proxy or load balancer on the path closed
-          the connection.
+          a shutdown, a crash or a rejection at that time. If there is none, suspect a proxy or load balancer on the
+          path.
         run-on: "{.peer|the peer's host}"
         for: peer-error-unknown
 

@@ -202,7 +202,7 @@ signatures:
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
       - confirm: Confirm that the tunneler resolves other names. Its default address is 127.0.0.1.
         command: dig @127.0.0.1 example.com
-        expect: an answer.
+        expect: status NOERROR and an address. REFUSED or SERVFAIL means that the upstream still fails.
         run-on: the tunneler's host
 
   - id: tunnel-wildcard-shared
@@ -230,12 +230,13 @@ signatures:
           Edit one config. Assign the wildcard to one service that covers all required ports, or use exact hostnames.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
+          cp config.json old.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
         warning: >-
           the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config, so
-          keep a copy of the original.
+          keep old.json to undo it.
       - repair: Restart every tunneler that logged this message to register the wildcard again.
         command: '@restart ziti-router'
         run-on: the tunneler's host

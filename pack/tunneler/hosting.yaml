@@ -163,10 +163,11 @@ signatures:
       - repair: If a rule is wrong, correct it; the tunneler picks up the change automatically.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
+          cp config.json old.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
       - confirm: Connect to the service from a client, and confirm that the intended server responds.
     see-also: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
 
@@ -258,10 +259,11 @@ signatures:
       - repair: If a check has that value, correct it; the tunneler picks up the change automatically.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
+          cp config.json old.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
       - confirm: Confirm that the tunneler hosts the service again without logging this error.
     see-also: >-
       The tunneler also removes any `allowedSourceAddresses`, so connections that use the client's source address
@@ -285,7 +287,7 @@ signatures:
     meaning: >-
       Depending on the host config, the tunneler marks its terminator as failed or raises its cost, so that other
       terminators are preferred.
-    resolved-meaning: Depending on the host config, dials preferred other terminators until the check passed again.
+    resolved-meaning: Depending on the host config, dials preferred other terminators while the check was failing.
     causes:
       - cause: The backend server is down or slow.
         check: the error is connection refused, no route to host or a timeout.
@@ -308,10 +310,11 @@ signatures:
         repair: Correct the health check.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
+          cp config.json old.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
       - confirm: After the next health check, confirm that the tunneler no longer logs `health check failed`.
     see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
@@ -426,7 +429,9 @@ signatures:
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: >-
+          this changes every service that uses the config, and their clients gain access to any destination that you
+          add.
     see-also: The client receives the same error after `failed to establish connection with terminator address`.
 
   - id: tunnel-hosted-dial-not-confirmed

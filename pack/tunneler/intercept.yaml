@@ -223,12 +223,13 @@ signatures:
       - repair: For a `file://` resolver, replace the wildcards in the service's intercept config with hostnames.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
+          cp config.json old.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
         for: hosts-file
-      - confirm: Confirm that a service's hostname resolves.
+      - confirm: Confirm that the hostname that failed now resolves.
         command: '@resolve {.service-hostname|the hostname of a service}'
         expect: an address in the tunneler's range, which is 100.64.0.0/10 by default.
         run-on: the tunneler's host
@@ -296,10 +297,11 @@ signatures:
       - repair: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
+          cp config.json old.json &&
           vi config.json &&
           ziti edge update config {.config|the config name} -f config.json
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
         for: no-supported-protocols
       - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
     see-also: This error is wrapped in `failed to intercept service`.

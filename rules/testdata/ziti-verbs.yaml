@@ -38,7 +38,7 @@ verbs:
   - {verb: "ziti fabric delete terminator", min: 1, max: -1}
   - {verb: "ziti fabric update router", min: 1, max: 1, flags: [--disabled]}
   - {verb: "ziti fabric validate router-data-model", max: 1}
-  - {verb: "ziti fabric validate terminators", flags: [--fix-invalid]}
+  - {verb: "ziti fabric validate terminators", flags: [--filter, --fix-invalid]}
   - {verb: "ziti edge login", max: 1, flags: [-i]}
   - {verb: "ziti edge create ca", min: 2, max: 2}
   - {verb: "ziti edge create edge-router", min: 1, max: 1, flags: [-o]}
