@@ -365,8 +365,8 @@ signatures:
         if: {text: [failed to convert authenticator]}
     steps:
       - recipe: recipe-repair-integrity
-      - case: the identity no longer exists
-        repair: Recreate it. It gets a new ID, so update any policies that referenced it directly.
+      - case: the device is missing from `ziti edge list identities 'limit none'` and should have access
+        repair: Recreate its identity. It gets a new ID, so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes|its role attributes} -o new.jwt
         for: not wrong-type
       - case: the identity still exists

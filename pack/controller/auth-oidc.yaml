@@ -39,7 +39,7 @@ signatures:
         repair: Ask the user to log in at the provider again.
         for: not claims
       - case: the user's identity should have the external ID {externalid|in the error}
-        repair: Set it.
+        repair: Give it that ID.
         command: ziti edge update identity {.name|the identity name} -x {externalid|the external ID}
         warning: >-
           verify who owns this ID; they gain this identity's access. A device whose certificate maps to the old external
@@ -108,7 +108,7 @@ signatures:
         command: '@cluster list'
         expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
-      - repair: Restart that controller, so that it republishes its certificate.
+      - repair: Restart the controller, so that it republishes its certificate.
         command: '@restart ziti-controller'
         run-on: '{name,id|the peer that the message names}'
         warning: >-
@@ -196,7 +196,7 @@ signatures:
         cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
         if: {text: [not covered by any active server certificate SAN]}
     steps:
-      - repair: Add the hostnames that clients use to the `edge-oidc` API under `web`, keeping its other options.
+      - repair: Add the hostnames that clients use to the `edge-oidc` API under `web`, keeping existing entries.
         write: |
           - binding: edge-oidc
             options:

@@ -186,7 +186,7 @@ signatures:
     steps:
       - investigate: Find out why the identity was disabled. If an administrator meant to block it, leave it disabled.
         command: "@log ziti-controller | grep 'max attempts exceeded'"
-        run-on: the controller's host
+        run-on: each controller's host
         expect: >-
           no output if an administrator disabled it. A line for this identity means a lockout, so first correct or stop
           the client that sends the wrong password. A temporary lockout ends at `disabledUntil`.
@@ -289,7 +289,9 @@ signatures:
           `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a
           stricter policy.
         risky: true
-      - recipe: recipe-repair-integrity
+      - repair: If the policy exists, or several identities are affected, check and repair the database.
+        command: zlog rules show recipe-repair-integrity
+        warning: a repair deletes or rewrites dangling references, and must be repeated on each cluster member.
 
   - id: login-password-record-unreadable
     aliases: [invalid-auth]

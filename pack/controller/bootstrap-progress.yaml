@@ -30,10 +30,7 @@ signatures:
         run-on: that cluster's leader
         warning: a wrong ID removes a healthy member. The two clusters can never be merged.
         risky: true
-      - confirm: Confirm that the cluster has a leader.
-        command: '@cluster list'
-        expect: one member with LEADER true.
-        run-on: the controller's host
+      - recipe: recipe-confirm-leader
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

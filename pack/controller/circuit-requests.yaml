@@ -227,7 +227,7 @@ signatures:
         expect: a link between them, or a chain of links through other routers.
         for: no-link
       - case: they have no link, and no router has an address under Listeners
-        repair: Add a listener to the config of a router that both can reach, and restart it.
+        repair: Add a listener to the existing `link` section of a router that both can reach, and restart it.
         write: |
           link:
             listeners:

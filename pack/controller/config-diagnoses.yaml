@@ -357,7 +357,8 @@ diagnoses:
         with: {node: '{node}'}
       - confirm: Confirm that the controller now listens on the port.
         command: '@show-port {taken.address.port|the port}'
-        expect: a row for `ziti`, or for the runtime of its container.
+        expect: >-
+          a row for the controller that you just started, or for its container runtime. If it moved, use the new port.
         run-on: '{node}'
       - prevent: Keep other services on this host off the controller's ports. They can take one whenever it restarts.
         for: [resolved, not cannot-assign-requested or permission-denied]

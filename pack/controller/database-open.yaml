@@ -303,7 +303,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: '{node} found corrupt pages in its database file. The damage is on disk, so a restart does not repair it.'
-    resolved-summary: '{node} found corrupt pages in its database file, and could not run with it.'
+    resolved-summary: '{node} found corrupt pages in its database file.'
     causes:
       - {id: clustered, if: {text: [ctrl-ha.db, raft.db, error starting raft]}}
       - {id: standalone, if: {text: [unable to open controller database], not-text: [ctrl-ha.db, raft.db]}}
@@ -382,8 +382,8 @@ diagnoses:
         run-on: '{node}'
         if: {unknown: lock.path}
       - repair: >-
-          Stop the process that holds the lock, or let it finish if it is a backup. If a service starts it, disable that
-          service or give it its own data directory.
+          Stop the lock's holder if it is a leftover, or let it finish if it is a backup. If it is the working
+          controller, skip this command, and disable whatever starts the second one.
         command: sudo kill "${PID:?its PID}"
         run-on: '{node}'
         warning: do not stop the controller that is serving the network, and do not use `kill -9`.

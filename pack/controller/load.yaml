@@ -245,7 +245,7 @@ signatures:
       - recipe: recipe-relieve-writes
       - confirm: Confirm that the routers have created their terminators.
         command: ziti edge list terminators 'limit none'
-        expect: a row for each hosted service.
+        expect: a row for each hosted service, and no new `server too busy` in the controller's log.
     samples:
       match:
         - '{"_context":"ch{ctrl}-\u003eu{classic}-\u003ei{RvY8}","file":"github.com/openziti/ziti/common/handler_common/common.go:46","func":"github.com/openziti/ziti/common/handler_common.SendServerBusy","level":"error","msg":"SNF8BGSQV error performing create.terminator: (server too busy)","operation":"create.terminator","time":"2026-11-22T19:43:15.356Z"}'
@@ -287,14 +287,7 @@ diagnoses:
     resolved-summary: >-
       {node} rejected data model updates while its queue was full, and logged {rejected.count} such errors.
     remedy:
-      - investigate: Check whether the disk limits writes.
-        command: iostat -x 5 3
-        expect: a `w_await` of a few milliseconds on the data disk. Much more means that the disk limits writes.
-        run-on: the leader
-      - case: a script or bulk import is making many changes
-        repair: Slow it down, and have it retry the writes that failed.
-      - case: the disk is slow
-        repair: Stop other work on that disk, or give the controller a faster volume.
+      - recipe: recipe-relieve-writes
       - case: the load is legitimate
         repair: >-
           Raise `commandRateLimiter.maxQueued` and, in a cluster, `commandHandler.maxQueueSize`. A cluster on 1.6 from

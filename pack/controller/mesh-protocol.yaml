@@ -48,16 +48,13 @@ signatures:
         repair: Correct the address that was given to `ziti agent cluster add`.
       - case: it should be a member
         repair: >-
-          Replace `db:` with a `cluster` section (`raft` before 1.4) that has a new `dataDir`. Then restart the
-          controller, and add it.
+          Replace `db:` with a `cluster` section (`raft` before 1.4) that has a new `dataDir`, and set
+          `ctrl.options.advertiseAddress` with a host from its SANs. Then restart the controller, and add it.
         command: zlog rules show recipe-add-member
         warning: >-
           its standalone data is not copied, and if `db:` remains, it bootstraps a separate cluster. A 1.x package or
           image first needs `zlog rules show recipe-start-without-db`.
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'

@@ -157,8 +157,8 @@ signatures:
         check: read the `error` field.
     steps:
       - repair: >-
-          If the Service Bus queue is full or disabled, let its consumers catch up or enable it. If the logged `body` exceeds its message
-          size limit, raise that limit.
+          If the Service Bus queue is full or disabled, let its consumers catch up or enable it. If the logged `body`
+          exceeds its message size limit, raise that limit.
       - repair: If the messages continue, restart the controller to discard the stuck event.
         command: '@restart ziti-controller'
         run-on: the controller's host
@@ -214,7 +214,7 @@ signatures:
         expect: the date by which the new certificate must be in use.
         run-on: the affected host
         for: not too-many-open
-      - repair: If the certificate has been renewed, restart the process before the old one expires.
+      - repair: If the certificate is renewed while this process runs, restart it before the old one expires.
         command: '@restart {.unit|the systemd unit, such as ziti-router}'
         run-on: the affected host
         warning: restarting a router drops all connections through it.

@@ -86,10 +86,7 @@ signatures:
         command: zlog rules show recipe-fresh-data
         warning: a reset discards anything that exists only on that controller.
         risky: true
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
     see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
@@ -163,10 +160,7 @@ signatures:
           copy the ID from the member list, because a wrong ID removes a healthy member.
         for: not answered
         risky: true
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
 
   - id: advertise-address-updating
     title: Controller is updating its address in the Raft configuration
@@ -320,10 +314,7 @@ signatures:
         warning: >-
           copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member.
         risky: true
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
     see-also: >-
       The controller logs `successfully connected to peer` on recovery. Run `ziti fabric inspect ctrl-peer-dialer` for
       the current state.
@@ -372,10 +363,7 @@ signatures:
         repair: Stop whatever pauses that host, or give it faster storage or more memory.
       - case: otherwise
         repair: 'Restore the network between the two controllers: check firewalls for the control port, then routes.'
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
     see-also: >-
       In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
       follow.
@@ -410,10 +398,7 @@ signatures:
         run-on: each controller's host
       - repair: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
         warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
 
   - id: router-on-blank-controller
     title: Controller has no cluster addresses to send to a router
@@ -443,15 +428,6 @@ signatures:
         repair: Add it to that cluster.
         command: zlog rules show recipe-add-member
       - case: this is the first controller of a new network
-        repair: Initialize the cluster.
-        command: '@cluster init {.user|the username} {.password} {.name}'
-        run-on: the controller's host
-        warning: >-
-          do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
-          first.
-        versions: '>=1.4'
-      - confirm: Confirm that the cluster has a leader.
-        command: '@cluster list'
-        expect: one member with LEADER true.
-        run-on: the controller's host
+        recipe: recipe-initialize-cluster
+      - recipe: recipe-confirm-leader
     see-also: The same controller logs `has not yet been initialized, no default admin exists`.

@@ -26,22 +26,21 @@ signatures:
       - cause: A CA was replaced by another with the same name.
         confirmed-by: [possibly because of … verification failure]
     steps:
-      - check: List the certificates that the peer presents. For a control port, add `-alpn ziti-ctrl`.
+      - check: >-
+          List the certificates that the peer presents on its listening port. For a control port, add `-alpn ziti-ctrl`.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
         expect: a chain whose last issuer (`i:`) is your network's root CA.
-      - case: the chain ends at an intermediate
+      - case: the last issuer is one of your intermediate CAs
         repair: Point the peer's `identity.cert` and `identity.server_cert` to `.chain.pem` files, and restart it.
         warning: restarting drops its connections.
-      - case: it ends at your root
+      - case: the last issuer is your root
         repair: Add that root to this process's CA bundle (`identity.ca`), and restart it.
         warning: keep the other roots in the bundle. Restarting drops its connections.
       - case: otherwise
         repair: >-
           Correct the address, or exempt it from TLS inspection. If it is your peer, reissue its certificate from your
           CA.
-      - confirm: Confirm that the certificate verifies against this process's bundle, with the same `-alpn`.
-        command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
-        expect: '`Verify return code: 0 (ok)`.'
+      - confirm: Confirm that the connection succeeds, and that `unknown authority` is no longer logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -138,10 +137,7 @@ signatures:
           cluster's root.
         command: zlog rules show recipe-change-ca
         warning: do not replace the cluster's CA. Routers and clients trust no other.
-      - confirm: Confirm that every member has connected.
-        command: '@cluster list'
-        expect: one leader, and a row with CONNECTED true for every controller that should be a member.
-        run-on: the leader
+      - recipe: recipe-confirm-members
     see-also: >-
       The error appears in `error handling incoming connection`, while the peer logs only `unable to get or connect
       raft peer channel`. Before 1.4.1, `ziti create config controller` referenced the file without the chain
@@ -340,8 +336,8 @@ diagnoses:
       - check: List the issuers in the `identity.cert` file, and then in `identity.server_cert`.
         command: sudo openssl crl2pkcs7 -nocrl -certfile "${CERT:?the path of the file}" | openssl pkcs7 -print_certs -noout
         expect: >-
-          the cluster's root CA as the last issuer. An intermediate there is missing from the file. If both files end at
-          a root, it is not the CA that the peers trust, even if the name matches.
+          an intermediate CA as the last issuer if the file is missing that intermediate. If both files end at a root
+          instead, the peers do not trust that root, even if its name matches theirs.
         run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - case: the intermediate is missing
         repair: Point `identity.cert` and `identity.server_cert` to full-chain files (`*.chain.pem`), and restart.

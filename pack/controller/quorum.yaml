@@ -67,10 +67,7 @@ signatures:
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
-      - confirm: Confirm that the cluster has a leader.
-        command: '@cluster list'
-        expect: one member with LEADER true.
-        run-on: the controller's host
+      - recipe: recipe-confirm-leader
       - investigate: Put every controller's full log in logs/, and analyze them together.
         command: zlog logs/
         expect: which voters were missing, and why.
@@ -137,10 +134,7 @@ signatures:
         repair: Recover the cluster.
         recipe: recipe-recover-without-quorum
         risky: true
-      - confirm: Confirm that the cluster has a leader.
-        command: '@cluster list'
-        expect: one member with LEADER true.
-        run-on: the controller's host
+      - recipe: recipe-confirm-leader
       - investigate: Put every controller's full log in logs/, and analyze them together.
         command: zlog logs/
         expect: which voters were missing, and why.
@@ -222,10 +216,7 @@ signatures:
         command: zlog rules show recipe-recover-without-quorum
         warning: changes that had not reached the surviving members will be lost.
         risky: true
-      - confirm: Confirm that the cluster has a leader.
-        command: '@cluster list'
-        expect: one member with LEADER true.
-        run-on: the controller's host
+      - recipe: recipe-confirm-leader
       - investigate: Put every controller's full log in logs/, and analyze them together.
         command: zlog logs/
         expect: which voters were missing, and why.
@@ -633,7 +624,7 @@ diagnoses:
           fault
         summary: '{node} repeatedly closed its connection to {peer} after missed heartbeats.'
         resolved-summary: >-
-          {node} repeatedly closed its connection to {peer} after missed heartbeats, and has since reconnected.
+          {node} repeatedly closed its connection to {peer} after missed heartbeats.
         steps:
           - {see: other-controller-silent, at: node, as: silent, times: 4, in: 15m, bind: {peer: peer}}
           - {absent: [fact:frozen, fact:restart-loop], within: {of: silent, from: -1m, to: 15m}}

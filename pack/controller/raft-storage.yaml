@@ -165,10 +165,11 @@ signatures:
       - check: Check whether the controller has restarted since the failure, or restored a snapshot.
         command: '@log ziti-controller | grep -E ''starting ziti-controller|(restored?|open) snapshot'' | tail'
         expect: >-
-          the failure as the last line if it has done neither. A later `restored snapshot` means that it recovered.
+          the failure as the last line if it has done neither. A later `restored snapshot` (1.2 and later) means that it
+          recovered, so stop here.
         run-on: the controller's host
       - case: this controller is the leader
-        repair: Transfer leadership, so that another member sends its snapshot. Its database is unaffected.
+        repair: Transfer leadership, so that another member sends the snapshot. The database is unaffected.
         command: '@cluster transfer-leadership'
         run-on: the controller's host
         warning: writes fail for a few seconds.

@@ -43,15 +43,17 @@ recipes:
       - do: Compare the token with the signer.
         command: ziti edge list ext-jwt-signers -j
         expect: >-
-          an enabled signer whose `issuer` and `audience` equal `iss` and `aud`, and whose `claimsProperty` names a
-          claim of the token. Any difference is a fault.
+          an enabled signer whose `issuer` equals `iss`, whose `audience` is in `aud`, and whose `claimsProperty` names
+          a claim of the token. Any difference is a fault.
 
   - id: recipe-correct-signer
     title: Correct a setting of an external JWT signer
     purpose: repair
     steps:
-      - do: 'Update the signer: `-a` sets the audience, `-l` the issuer and `-c` the claim that identifies the user.'
-        command: ziti edge update ext-jwt-signer {signer|the signer name} -a {correct|the correct value}
+      - do: Update the signer, repeating the values that are already correct.
+        command: |-
+          ziti edge update ext-jwt-signer {signer|the signer name} -l {issuer|the issuer} \
+            -a {audience|the audience} -c {claim|the claim that identifies the user}
         warning: >-
           this affects all its users, so never use another application's values. It clears the signer's tags in 2.x, and
           its cached keys, which locks users out while the provider is unreachable.
@@ -63,8 +65,8 @@ recipes:
       - check: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
         expect: >-
-          "no data integrity errors found", or an `Issue` line for each. While `In Progress` is true, repeat the last
-          command.
+          "no data integrity errors found", or an `Issue` line for each. Neither counts while `In Progress` is true, so
+          repeat the last command.
       - repair: If it finds errors, repair them during a quiet period. The controller backs up its database first.
         command: ziti fabric db start-check-integrity -f
         warning: >-

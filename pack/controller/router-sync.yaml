@@ -31,7 +31,7 @@ signatures:
       - repair: If it has not, diagnose the router's log, and follow that answer.
         command: '@log-recent ziti-router 1h | zlog'
         run-on: the router's host
-      - confirm: Repeat the first command, and confirm that `syncStatus` is SYNC_DONE.
+      - confirm: List the router again, and confirm that `syncStatus` is SYNC_DONE.
     see-also: The router logs `{quote:server-hello}` once it has connected.
 
   - id: router-answer-dropped
@@ -188,9 +188,7 @@ signatures:
         expect: true in the ONLINE column. Otherwise, run zlog on the router's log.
         for: not all-routers
       - repair: If an online router rejects a client, restart that client so that it re-authenticates.
-      - confirm: Confirm that the router has synchronized with the controller.
-        command: ziti edge list edge-routers 'limit none' -j
-        expect: '`isOnline` true and `syncStatus` SYNC_DONE for the router.'
+      - confirm: Confirm that a client that the router rejected can now connect to a service.
 
   - id: change-not-passed-to-routers
     title: Committed change is missing from the router data model
@@ -232,7 +230,7 @@ signatures:
         warning: >-
           validating can crash a router that runs 1.3.0 to 2.0.0, and an older one needs a restart, which drops its
           connections.
-      - confirm: Repeat the validation, and confirm that it ends with "0 errors found".
+      - confirm: Confirm that the change now takes effect for the clients that it concerns.
 
   - id: router-data-not-built
     title: Controller cannot build the router data model
@@ -562,8 +560,17 @@ signatures:
       - id: no-error-logged
         if: {text: [failed to marshal services list, failed to send services list, request too long]}
     steps:
-      - repair: 'If the router should run a tunneler, enable it. Otherwise, remove its `binding: tunnel` listener.'
+      - case: the router should run a tunneler
+        repair: Enable tunneling for it.
         command: ziti edge update edge-router {router|the router ID} --tunneler-enabled=true
+        warning: >-
+          this creates an identity for the router, which gains access from every policy that matches `#all` identities.
+        risky: true
+        for: not-a-tunneler
+      - case: otherwise
+        repair: 'Remove the `binding: tunnel` listener from its configuration, and restart it.'
+        run-on: the router's host
+        warning: restarting drops all connections through the router.
         for: not-a-tunneler
       - check: List the service's configs.
         command: ziti edge list service configs {service}

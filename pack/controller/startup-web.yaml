@@ -169,7 +169,7 @@ signatures:
         risky: true
       - confirm: Confirm that the controller listens on the port.
         command: '@show-port {.port,listen-port|the port}'
-        expect: a row for `ziti`, or for the runtime of its container.
+        expect: a row for this controller's process, or for its container runtime. If it moved, use the new port.
         run-on: the controller's host
     see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
@@ -208,7 +208,7 @@ signatures:
         for: any
       - confirm: Confirm that the service now listens on the port.
         command: '@show-port {.port}'
-        expect: a row for `ziti`, or for the runtime of its container.
+        expect: a row for `ziti`, or for its container runtime. If you changed the port, test the new one.
         run-on: '{.at|the affected host}'
 
   - id: web-protocol-twice

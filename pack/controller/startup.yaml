@@ -3,7 +3,7 @@ version: 1
 
 signatures:
   - id: not-initialized
-    title: Controller is not initialized
+    title: Controller started uninitialized
     category: startup
     severity: warning
     when:
@@ -13,18 +13,24 @@ signatures:
       address: [{field: msg, regex: "cluster add (tls:[^' ]+)' against"}]
     harmless-note: This is expected on a new clustered controller until it is initialized or joins a cluster.
     meaning: >-
-      The database has no default admin yet. Initializing the cluster creates one, and joining a cluster copies it. In
-      1.x, the message repeats about once a minute.
+      The database had no default admin at that time. Joining a cluster copies one, so do not run the `init` command
+      that the message suggests unless the whole network is new.
     causes:
       - The controller is new and waiting to join, so the message should stop within minutes.
       - The join failed, for a reason logged by the member that was asked to add this controller.
       - The controller was already a member and has lost its data directory.
     steps:
-      - repair: >-
-          To join a cluster, run `ziti agent cluster add {address|tls:<this node's advertise address>}` on an existing
-          member. To bootstrap a new one, run `ziti agent cluster init <user> <password> <name>` on one node only
-          (`ziti agent controller init <user> <password> <name>` before 1.4). Never initialize a controller that
-          should join an existing cluster or has lost its data.
+      - check: Check whether it belongs to a cluster.
+        command: '@cluster list'
+        expect: no voters on an uninitialized controller. One that lists a voter has joined, and needs no repair.
+        run-on: each controller
+      - case: this controller had data before
+        repair: Mount or restore its data directory, and restart it.
+      - case: another controller has a cluster
+        recipe: recipe-add-member
+        with: {address: '{address}'}
+      - case: the network is new
+        recipe: recipe-initialize-cluster
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/initialization"]
     samples:
       match:
@@ -106,7 +112,9 @@ signatures:
         warning: this replaces the data on every member.
       - confirm: Once the controller is in its cluster, confirm that it has your data.
         command: ziti edge list identities
-        expect: the identities of the original network. Then remove any remaining `db:`, as in the first step.
+        expect: >-
+          the identities of the original network. Then remove any remaining `db:`; a 1.x package or image first needs
+          `zlog rules show recipe-start-without-db`.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:

@@ -185,11 +185,13 @@ signatures:
       - repair: >-
           Give the connecting node the port of the controller's `ctrl.listener`, and restart that node. A router has the
           address in `ctrl.endpoint` and in its saved endpoints file.
+        warning: restarting a router drops all connections through it.
         for: wants-control
       - repair: Give the connecting client the port under `web` in the controller's configuration.
         for: wants-api
       - repair: >-
           Make each of the router's link and edge listeners advertise a port that leads to it, and restart the router.
+        warning: restarting drops all connections through the router.
         for: wants-router
       - check: If the port is right, run zlog on this node's log since its last startup, to find a listener that failed.
         for: any

@@ -82,7 +82,7 @@ signatures:
     steps:
       - check: Find the controllers that run an older version.
         command: '@cluster list'
-        expect: different values in the VERSION column.
+        expect: different values in the VERSION column. If a removed controller has the odd one, just stop it.
         run-on: the controller's host
       - recipe: recipe-copy-model
         with: {node: any member}

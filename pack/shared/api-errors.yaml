@@ -37,7 +37,7 @@ signatures:
         repair: Run `zrok disable`, then `zrok enable` with your account token. In 2.x, the command is `zrok2`.
         warning: disabling a zrok environment deletes its shares, including reserved ones.
         risky: true
-      - case: the identity no longer exists
+      - case: the identity was deleted by mistake
         repair: Create a new one, and enroll the client with new.jwt.
         command: ziti edge create identity {.identity} -a {.attributes|its role attributes} -o new.jwt
         risky: true

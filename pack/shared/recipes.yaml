@@ -310,6 +310,23 @@ recipes:
       - recipe: recipe-fresh-data
         with: {do: "Stop the controller. It stays a member, because the cluster cannot elect a leader without its vote.", node: '{node|the affected host}', other: '{other|another member}', member: 'yes', compared: '{compared}'}
 
+  - id: recipe-initialize-cluster
+    title: Initialize the first controller of a new cluster
+    purpose: repair
+    steps:
+      - do: Initialize the cluster.
+        command: '@cluster init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a display name}"'
+        run-on: the first controller
+        warning: >-
+          do not initialize a controller that had data before, or more than one. That bootstraps a second cluster.
+        versions: '>=1.4'
+      - do: Initialize the cluster.
+        command: '@controller init "${ADMIN_USER:?a username}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?a display name}"'
+        run-on: the first controller
+        warning: >-
+          do not initialize a controller that had data before, or more than one. That bootstraps a second cluster.
+        versions: <1.4
+
   - id: recipe-add-member
     title: Add an uninitialized controller to a cluster
     purpose: repair
@@ -332,6 +349,25 @@ recipes:
         command: '@cluster list'
         run-on: the leader
         expect: true in its CONNECTED column, and in VOTER if you promoted it.
+
+  - id: recipe-confirm-leader
+    title: Confirm that a cluster has a leader
+    purpose: confirm
+    steps:
+      - confirm: Confirm that the cluster has a leader.
+        command: '@cluster list'
+        expect: one member with LEADER true.
+        run-on: the controller's host
+
+  # ListMembers also lists a connected peer that never joined, with VOTER false.
+  - id: recipe-confirm-members
+    title: Confirm that a cluster has all of its members
+    purpose: confirm
+    steps:
+      - confirm: Confirm that every member has connected.
+        command: '@cluster list'
+        expect: one leader, CONNECTED true for every intended member, and VOTER true for each that should vote.
+        run-on: the leader
 
   # The member list shows a follower as connected even if it applies nothing.
   - id: recipe-confirm-replication
