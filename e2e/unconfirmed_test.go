@@ -40,6 +40,16 @@ func TestUnconfirmed_ResetIsOnlyNamed(t *testing.T) {
 	}
 }
 
+func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
+	t.Parallel()
+	const startup = "(7)[        0.000]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() " +
+		"Ziti Tunneler SDK (v1.18.7)\n" +
+		"(7)[        0.005]    WARN ziti-edge-tunnel:instance.c:53 find_tunnel_identity() " +
+		"Identity ztx[/opt/openziti/etc/identities/gw.json] is not loaded yet or already removed.\n"
+	d := diagnoseJSON(t, startup).Diagnoses[0]
+	checkText(t, stepsText(d.Remediation), `rules show identity-never-loads`, `sudo (chown|cp|install)|edge enroll`)
+}
+
 func TestUnconfirmed_ShortExcerpts(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"api-session-rejected", "host-udp-server-refuses"} {

@@ -348,21 +348,24 @@ diagnoses:
     remedy:
       - check: Check that the identity file is complete, and that the tunneler's user can read it.
         command: sudo --user=ziti jq .ztAPI {wait.file|the identity file}
-        expect: the controller's URL. A parse error or no output means that the file is damaged.
+        expect: the controller's URL if the file is intact. A parse error or no output means that it is damaged.
         run-on: '{node}'
       - case: permission is denied
         repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
         command: sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
-      - case: the file is damaged and has a `.bak` copy
-        repair: Restore that copy, keeping the damaged file.
+        risky: true
+      - case: the file is damaged and has a `.bak` copy or another backup
+        repair: Restore that copy, keeping the damaged file. For another backup, replace the `.bak` path.
         command: sudo cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}
         run-on: '{node}'
+        risky: true
       - case: it is damaged and has no backup
         repair: Create a new identity file with the ziti CLI, which needs no running tunneler.
         command: |-
           ziti edge create enrollment ott {.identity} -o new.jwt &&
           ziti edge enroll --jwt new.jwt --out new.json
+        risky: true
       - case: it is damaged and has no backup
         repair: Replace the damaged file with new.json, keeping a backup.
         command: |-
@@ -370,6 +373,7 @@ diagnoses:
           sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
         warning: new.json holds the private key, so delete its other copies.
+        risky: true
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'

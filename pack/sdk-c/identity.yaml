@@ -67,8 +67,8 @@ signatures:
       - repair: Restart the tunneler so that it loads the file.
         warning: restarting drops the connections of every identity on this tunneler.
         for: no-such-file
-      - case: the identity file has a `.bak` copy
-        repair: Restore that copy, and restart the tunneler.
+      - case: the identity file has a `.bak` copy or another backup
+        repair: Restore that copy, and restart the tunneler. For another backup, replace the `.bak` path.
         command: |-
           sudo test -s {file|the full path of the identity file}.bak &&
           sudo cp -p --backup=numbered {file|the full path of the identity file}.bak {file|the full path of the identity file} &&
@@ -78,6 +78,7 @@ signatures:
           keep the numbered backup that this leaves; it may hold the only copy of the private key. Restarting drops all
           connections.
         for: set-own-cert
+        risky: true
       - case: otherwise
         recipe: recipe-enroll-identity
         with: {identity: '{.identity}'}
