@@ -57,15 +57,7 @@ signatures:
       - cause: The identity does not authenticate with an external JWT signer.
         check: '`ziti-edge-tunnel tunnel_status` lists no `ExtAuthProviders` for it.'
     steps:
-      - check: Look up the identity's file and its provider.
-        command: '@tunneler tunnel_status'
-        expect: >-
-          the file under `Identifier`, and the provider under `ExtAuthProviders`. Without a provider, this identity has
-          no browser login.
-        run-on: the tunneler's host
-      - repair: Log in with that provider, by opening the URL that this command prints.
-        command: '@tunneler ext-jwt-login -i {.file|the full path of the identity file} -p {.signer|the name of the external JWT signer}'
-        run-on: the tunneler's host
+      - recipe: recipe-log-in-externally
       - confirm: Confirm that the identity has its services.
         command: '@tunneler tunnel_status'
         expect: a `Services` list under the identity.

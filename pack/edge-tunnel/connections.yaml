@@ -553,9 +553,10 @@ signatures:
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - case: otherwise
-        repair: Dial an address that the intercept.v1 config covers, or export that config to extend it.
-        command: ziti edge show config {.config|the config name} > config.json
-      - case: otherwise
-        repair: Add the address and port to config.json, and apply it.
-        command: ziti edge update config {.config|the config name} -f config.json
+        repair: Dial an address that the intercept.v1 config covers, or add this address and port to it.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.

@@ -343,17 +343,18 @@ signatures:
         expect: >-
           an address, port or protocol that the intercept config covers, but that the host config's `allowed…` lists do
           not.
-      - repair: Export the host config or, if the connection should stay blocked, the intercept config.
-        command: ziti edge show config {.config|the config name} > config.json
-        for: not client-didnt-send
       - repair: >-
-          In config.json, widen the host's `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
-          `allowedSourceAddresses`, or narrow the intercept. Then apply the file.
-        command: ziti edge update config {.config|the config name} -f config.json
+          Widen the host config's `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
+          `allowedSourceAddresses`. If the connection should stay blocked, narrow the intercept config instead.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: >-
           every client of the service can reach whatever you allow here, so keep the ranges narrow. The file replaces
           the whole config, so keep a copy of the original.
-        for: [not client-didnt-send, any]
+        for: not client-didnt-send
         risky: true
       - repair: Have the application send its destination as app data, or give it a service with a fixed destination.
         for: client-didnt-send
@@ -394,12 +395,12 @@ signatures:
         command: ziti edge list service configs {service} -j
         expect: an address, or a variable such as `$src_ip` for the client's own address.
       - case: the server does not need that source address
-        repair: Export that config.
-        command: ziti edge show config {.config|the config name} > config.json
-        for: not eaddrinuse or getaddrinfo
-      - case: the server does not need that source address
-        repair: Remove `sourceIp` from config.json, and apply the file.
-        command: ziti edge update config {.config|the config name} -f config.json
+        repair: Remove `sourceIp` from the intercept config.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: this locks clients out if the server accepts only that source address.
         for: not eaddrinuse or getaddrinfo
       - case: otherwise
@@ -476,10 +477,12 @@ signatures:
       - check: Find `dialOptions` in the service's intercept config.
         command: ziti edge list service configs {.service} -j
         expect: the config's `name`, and an `identity` that is not a string or a timeout that is not a number.
-      - repair: Export that config.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Make the identity a string or the timeout a number in config.json, and apply the file.
-        command: ziti edge update config {.config|the config name} -f config.json
+      - repair: Make the identity a string, or the timeout a number.
+        command: |-
+          ziti edge show config {.config|the config name} > config.json &&
+          vi config.json &&
+          ziti edge update config {.config|the config name} -f config.json
+        run-on: any host with the ziti CLI
         warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
       - confirm: Connect to the service again, and confirm that the tunneler no longer logs this error.
     samples:

@@ -40,14 +40,14 @@ signatures:
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false.
       - case: the identity was disabled by mistake
-        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
+        repair: Enable it in the console, or through the management API.
+        command: zlog rules show recipe-enable-identity
+        warning: this also restores access for a deliberately blocked user.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it.
-        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        recipe: recipe-recreate-identity
+        with: {identity: '{.identity}'}
         risky: true
-      - case: the identity was deleted by mistake
-        recipe: recipe-use-identity-token
       - case: many identities failed at once
         check: Rule out a database rollback or a changed auth policy before you enroll any again.
       - case: its certificate has expired or is not on record
@@ -158,12 +158,14 @@ signatures:
         run-on: the controller's host
         for: [not external-provider or controller-down or controller-unavailable, peer-error-unknown]
       - case: the identity was disabled by mistake
-        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
+        repair: Enable it in the console, or through the management API.
+        command: zlog rules show recipe-enable-identity
+        warning: this also restores access for a deliberately blocked user.
         for: not external-provider or controller-down or controller-unavailable
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll the client with new.jwt, using the `add` command below.
-        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        recipe: recipe-recreate-identity
+        with: {identity: '{.identity}'}
         for: not external-provider or controller-down or controller-unavailable
         risky: true
       - case: its certificate has expired or is not on record
@@ -238,14 +240,14 @@ signatures:
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false. An empty `data` list means that it was deleted.
       - case: the identity was disabled by mistake
-        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
+        repair: Enable it in the console, or through the management API.
+        command: zlog rules show recipe-enable-identity
+        warning: this also restores access for a deliberately blocked user.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it.
-        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        recipe: recipe-recreate-identity
+        with: {identity: '{.identity}'}
         risky: true
-      - case: the identity was deleted by mistake
-        recipe: recipe-use-identity-token
       - case: the controller does not respond
         repair: Start the controller, or restore the path to it.
         for: connect-fails

@@ -30,12 +30,13 @@ signatures:
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false.
       - case: it was disabled by mistake
-        repair: Enable it with `POST identities/<id>/enable` on the management API; re-enrollment is not needed.
+        repair: Enable it through the management API; re-enrollment is not needed.
+        command: zlog rules show recipe-enable-identity
         warning: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
         risky: true
       - case: the identity was deleted by mistake
-        repair: Recreate it, and enroll the client with new.jwt, using the `add` command below.
-        command: ziti edge create identity {.identity} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+        recipe: recipe-recreate-identity
+        with: {identity: '{.identity}'}
         risky: true
       - case: its certificate has expired or is not on record
         recipe: recipe-enroll-identity
@@ -83,13 +84,8 @@ signatures:
       - cause: An MFA, process, OS version, domain or MAC address check failed.
         check: run `ziti edge list posture-checks`.
     steps:
-      - check: Find the posture checks that the service's policies require, and what each demands.
-        command: |-
-          ziti edge list service service-policies {.service}
-          ziti edge list posture-checks 'limit none'
-        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
-      - repair: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
-        run-on: the user's device
+      - recipe: recipe-meet-posture-check
+        with: {service: '{.service}'}
       - confirm: Confirm the fix by connecting to the service again from the client.
 
   - id: sdk-code-mfa-exists

@@ -332,14 +332,8 @@ signatures:
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not policies-failed
         risky: true
-      - check: Find the posture checks that the service's policies require, and what each demands.
-        command: |-
-          ziti edge list service service-policies {.service}
-          ziti edge list posture-checks 'limit none'
-        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
-        for: policies-failed
-      - repair: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
-        run-on: the user's device
+      - recipe: recipe-meet-posture-check
+        with: {service: '{.service}'}
         for: policies-failed
     see-also: >-
       The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with

@@ -41,8 +41,30 @@ recipes:
     steps:
       - do: Look up the identity's file and its provider.
         command: '@tunneler tunnel_status'
-        expect: the file under `Identifier`, and the provider under `ExtAuthProviders`.
+        expect: >-
+          the file under `Identifier`, and the provider under `ExtAuthProviders`. Without a provider, this identity has
+          no browser login.
         run-on: the client
       - do: Log in from the desktop client, or open the URL that this command prints (ziti-edge-tunnel 1.3 and later).
         command: '@tunneler ext-jwt-login -i {file|that file} -p {signer|that provider}'
         run-on: the client
+
+  - id: recipe-recreate-identity
+    title: Recreate a deleted identity, and enroll its client
+    purpose: repair
+    steps:
+      - do: Recreate the identity. Its ID is new, so also update any policy that named it directly.
+        command: ziti edge create identity {identity|the identity name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
+      - recipe: recipe-use-identity-token
+
+  - id: recipe-meet-posture-check
+    title: Bring a device into compliance with a service's posture checks
+    purpose: repair
+    steps:
+      - do: Find the posture checks that the service's policies require, and what each demands.
+        command: |-
+          ziti edge list service service-policies {service|the service}
+          ziti edge list posture-checks 'limit none'
+        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
+      - do: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
+        run-on: the user's device

@@ -56,7 +56,9 @@ signatures:
         command: ziti edge list identities 'name="{.identity}"' -j
         expect: one identity, with `disabled` false.
       - case: the identity was disabled by mistake
-        repair: Enable it in the console, or with `POST identities/<id>/enable` on the management API.
+        repair: Enable it in the console, or through the management API.
+        command: zlog rules show recipe-enable-identity
+        warning: this also restores access for a deliberately blocked user.
         risky: true
       - case: the identity was deleted by mistake
         repair: Recreate it, enroll with `ziti edge enroll new.jwt`, and start the client with the resulting new.json.
@@ -478,10 +480,5 @@ signatures:
         check: run `ziti edge list posture-checks`.
       - cause: The application does not support posture responses.
     steps:
-      - check: Find the posture checks that the service's policies require, and what each demands.
-        command: |-
-          ziti edge list service service-policies {.service}
-          ziti edge list posture-checks 'limit none'
-        expect: the checks under POSTURE CHECK ROLES in the first table, and their requirements in the second.
-      - repair: 'Meet the requirement: enter an MFA code, start the required process or update the operating system.'
-        run-on: the user's device
+      - recipe: recipe-meet-posture-check
+        with: {service: '{.service}'}

@@ -348,12 +348,8 @@ signatures:
         expect: no address. If you get one, DNS has recovered, so retry what failed.
         run-on: the hosting tunneler's host
       - case: the name is misspelled or outdated
-        repair: Export the service's host.v1 config, which `ziti edge list service configs` names.
-        command: ziti edge show config {.config|the config name} > config.json
-      - case: the name is misspelled or outdated
-        repair: Correct `address` in config.json, and apply the file.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
+        recipe: recipe-correct-backend-address
+        with: {service: '{service}'}
       - case: the name is correct
         repair: >-
           Give the hosting side a DNS server that knows it, or use an IP address in host.v1. A name that is internal to
