@@ -221,7 +221,8 @@ signatures:
         command: zlog rules show recipe-controller-certificate
         warning: keep the CA and all existing SANs, or enrolled routers and clients will reject it.
       - confirm: >-
-          Enroll again, and confirm that it succeeds. The token is unused, but needs replacing if the key changed.
+          Enroll again, and confirm that it succeeds. The same token works unless the controller's certificate has a new
+          key.
     see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
 
   - id: enrol-file-not-usable

@@ -190,7 +190,7 @@ signatures:
       - 'unable to update %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to delete %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to authenticate to %s. Error: %s' # ziti/cmd/edge/login.go, until 1.7.2
-    meaning: The request got no response from the address in the CLI's saved login.
+    meaning: The request got no response from the address that was given to `ziti edge login`.
     causes:
       - cause: The controller is down or blocked by a firewall.
         check: request the URL in the error with `curl -sk`.

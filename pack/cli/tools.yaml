@@ -257,7 +257,7 @@ signatures:
         risky: true
       - confirm: Confirm the fix with the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: a row that starts with OKAY.
+        expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host.'
 
   - id: advisor-identity-without-router
     title: Identity has no edge routers assigned

@@ -220,7 +220,7 @@ signatures:
         warning: restarting drops all connections through this tunneler.
       - confirm: Confirm that the service is hosted again.
         command: ziti edge list terminators 'limit none'
-        expect: a row for the service.
+        expect: a row for the service on each router where its terminator was missing.
 
   - id: defect-ziti-sdk-c-972
     title: Requests are rejected after a fallback to legacy authentication
@@ -339,7 +339,7 @@ signatures:
       - prevent: Wait a few minutes between controller restarts.
       - confirm: Confirm that the service is hosted again.
         command: ziti edge list terminators 'limit none'
-        expect: a row for the service.
+        expect: a row for the service on each router where its terminator was missing.
 
   - id: defect-ziti-sdk-c-872
     title: Tunneler crashes loading an identity copied from another host

@@ -273,7 +273,7 @@ signatures:
       The server's host answered with ICMP port unreachable, as it does while nothing listens on the port.
     steps:
       - investigate: Find the service and its backend server.
-        command: '@log-recent ziti-edge-tunnel 1h | @search-pattern ''incoming connection|err = -111'''
+        command: '@log-recent ziti-edge-tunnel 1h | @search-pattern ''incoming connection|connection refused'''
         expect: >-
           the service and the server's `dst_addr` in the line before each error, if they are only milliseconds apart.
           Otherwise, check each hosted UDP service.
@@ -343,7 +343,7 @@ signatures:
       - unable to allocate UDP pcb - UDP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c
     capture: [limit]
     meaning: At this limit, the tunneler silently drops new intercepted connections.
-    resolved-meaning: The tunneler silently dropped new intercepted connections until others had closed.
+    resolved-meaning: At this limit, the tunneler silently dropped new intercepted connections.
     causes:
       - cause: An application is leaking connections.
         check: run `ziti-edge-tunnel ip_dump`.
@@ -553,7 +553,7 @@ signatures:
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - case: otherwise
-        repair: Dial an address that the intercept.v1 config covers, or add this address and port to it.
+        repair: Add this address and port to the intercept.v1 config, unless the application dials the wrong one.
         command: |-
           ziti edge show config {.config|the config name} > config.json &&
           vi config.json &&

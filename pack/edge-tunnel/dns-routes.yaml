@@ -330,6 +330,7 @@ signatures:
         write: |
           ZITI_DNS_IP_RANGE=100.64.0.1/10
         run-on: the client (Linux package)
+        warning: an overlapping network becomes unreachable. Tailscale and carrier-grade NAT also use this default range.
       - repair: Restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: the client (Linux package)
@@ -467,11 +468,9 @@ signatures:
         command: '@restart ziti-edge-tunnel'
         run-on: the client
         warning: this drops all connections through the tunneler, for every identity.
-      - confirm: >-
-          Confirm that a hostname outside OpenZiti resolves through the tunneler, whose nameserver is 100.64.0.2 by
-          default.
-        command: nslookup {.other-name|a hostname outside OpenZiti} {.nameserver|the nameserver of the tunneler}
-        expect: an address, rather than a timeout or REFUSED.
+      - confirm: Confirm that a hostname outside OpenZiti resolves, and that the tunneler no longer logs this error.
+        command: '@resolve {.other-name|a hostname outside OpenZiti}'
+        expect: an address.
         run-on: the client
 
   - id: tunneler-dns-upstream-invalid

@@ -19,7 +19,7 @@ signatures:
     harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
     meaning: Clients cannot reach a service through a tunneler that has not bound it.
-    resolved-meaning: Clients could not reach the service through this tunneler until it had bound the service.
+    resolved-meaning: The bind failed, so clients could not reach the service through this tunneler.
     causes:
       - cause: The identity has no Bind access, or the service was deleted.
         check: run `ziti edge policy-advisor services -q`, and find the service.
@@ -100,7 +100,9 @@ signatures:
         for: controller-unavailable
       - check: Check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service,bound} -q
-        expect: 'OKAY and `Bind: Y` for the hosting identity. For an ERROR row, add `| zlog` to get the repair.'
+        expect: >-
+          OKAY and `Bind: Y` for the hosting identity. If it is not listed or shows `Bind: N`, restore its Bind policy.
+          For an ERROR row, add `| zlog` to get the repair.
         for: no-service-policy or no-router-policy or router-offline
       - repair: >-
           If access is in order but hosting does not resume, restart the hosting application. After `unable to host
@@ -145,13 +147,15 @@ signatures:
       - repair: Wait 30 seconds for the automatic retry.
         for: just-began
       - case: other routers have terminators
-        check: Analyze its log, because it may have lost its controllers.
+        check: Analyze the router's log for a lost control channel.
         command: '@log-recent ziti-router 1h | zlog'
         run-on: the rejecting router's host
       - case: there are no terminators
         check: Check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service,bound} -q
-        expect: 'OKAY and `Bind: Y`. For an ERROR row, add `| zlog` to get the repair.'
+        expect: >-
+          OKAY and `Bind: Y` for the hosting identity. If it is not listed or shows `Bind: N`, restore its Bind policy.
+          For an ERROR row, add `| zlog` to get the repair.
         for: no-service-policy
       - confirm: Confirm that the service has a terminator.
         command: ziti edge list terminators 'service.name="{service,bound}"'
@@ -269,7 +273,7 @@ signatures:
 
   - id: host-server-name-unknown
     title: Hosting tunneler cannot resolve the backend server's hostname
-    resolved-headline: '{subject} could not resolve the backend server of {services} for {duration}'
+    resolved-headline: '{subject|The tunneler} could not resolve the backend server of {services|a service} for {duration}'
     category: clients
     severity: error
     program: edge-tunnel

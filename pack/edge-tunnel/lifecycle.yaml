@@ -356,7 +356,7 @@ diagnoses:
         run-on: '{node}'
         risky: true
       - case: the file is damaged and has a `.bak` copy or another backup
-        repair: Restore that copy, keeping the damaged file. For another backup, replace the `.bak` path.
+        repair: Restore that copy, keeping the damaged file.
         command: sudo cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}
         run-on: '{node}'
         risky: true
@@ -374,7 +374,7 @@ diagnoses:
         run-on: '{node}'
         warning: new.json holds the private key, so delete its other copies.
         risky: true
-      - repair: Restart the tunneler.
+      - repair: If you changed the file or its owner, restart the tunneler.
         command: '@restart ziti-edge-tunnel'
         run-on: '{node}'
         warning: restarting drops the connections of the tunneler's other identities.

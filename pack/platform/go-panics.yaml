@@ -341,7 +341,7 @@ signatures:
     meaning: >-
       Raft replays the entry at every startup, so the crash is likely to recur. Other members may crash at the same
       index.
-    resolved-meaning: The controller exited while it applied the entry. Raft replayed that entry at the next startup.
+    resolved-meaning: The controller exited while it applied the entry, which dropped its connections.
     causes:
       - This version has a bug, if every member running it crashes at the same index.
       - This controller's database has diverged, if it is the only one crashing.

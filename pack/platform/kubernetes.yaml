@@ -251,8 +251,7 @@ signatures:
         cause: Another pod is using the same host port.
         check: run `kubectl get pods -A -o wide`.
         if: {text: [free ports]}
-      - id: tainted
-        cause: The pod does not tolerate a node taint.
+      - cause: The pod does not tolerate a node taint.
         check: run `kubectl describe node <node> | grep Taint`.
         if: {text: [untolerated taint]}
     steps:
@@ -270,10 +269,8 @@ signatures:
         repair: >-
           Move the pod that holds the host port, or choose another port in the Helm values and upgrade the release.
         for: host-port-taken
-      - case: a taint excludes the pod
-        repair: >-
-          If the pod belongs on those nodes, add the taint to `tolerations` in the Helm values and upgrade the release.
-        for: tainted
+      - case: a taint excludes the nodes that the pod belongs on
+        repair: Add the taint to `tolerations` in the Helm values, and upgrade the release.
       - case: otherwise
         repair: Adjust `nodeSelector` or the setting that the event names in the Helm values, and upgrade the release.
       - confirm: Confirm that the pod is running and ready.
@@ -486,7 +483,9 @@ signatures:
         expect: a ready pod of the plugin, such as calico-node, cilium or kube-flannel. Otherwise, its log shows why.
       - repair: >-
           If pods start on other nodes, cordon this node with `kubectl cordon <node>`, and restart the pod's deployment.
-        warning: the node accepts no new pods until you run `kubectl uncordon <node>`.
+        warning: >-
+          the node accepts no new pods until you run `kubectl uncordon <node>`. A pod whose volume is local to that node
+          cannot move.
       - confirm: Confirm that the pod is running and ready.
         command: kubectl -n {.namespace} get pods
         expect: STATUS `Running`, with every container counted in READY.
@@ -523,7 +522,7 @@ signatures:
           If the password is wrong, restore `admin-password` in the secret, base64-encoded (`printf %s <password> |
           base64`).
         command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
-      - repair: Restart the pod to rerun the remaining steps.
+      - repair: If initialization failed, restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
         warning: clients cannot authenticate with this controller while it restarts.
         impact: stop

@@ -357,7 +357,12 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [go-panic, go-fatal, go-oom, segv, panic-at-start, critical-command-failed], at: node, as: end}]}
-      - {name: startup failure, title: Controller failed to start, confidence: possible, summary: '{node} failed to start: {gave.error}', steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]}
+      - name: startup failure
+        title: Controller failed to start
+        confidence: possible
+        summary: '{node} failed to start: {gave.error}'
+        resolved-summary: '{node} failed to start: {gave.error}'
+        steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]
 
   - id: process-aborted
     title: Process was terminated by a signal and dumped its goroutines

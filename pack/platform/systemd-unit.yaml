@@ -55,7 +55,9 @@ signatures:
         command: sudo systemctl edit --full {.unit|the systemd unit, such as ziti-router}
         run-on: the host
         for: not permission-denied or exec-format-error
-      - repair: If SELinux blocks the binary, copy it to /usr/local/bin and update `ExecStart`; `mv` keeps its label.
+      - repair: >-
+          If SELinux blocks the binary, copy it to /usr/local/bin, because `mv` keeps its label. Then update `ExecStart`
+          with `sudo systemctl edit --full <unit>`.
         run-on: the host
         warning: do not disable SELinux; that weakens the whole host.
         for: [not no-such-file or exec-format-error, any]

@@ -74,7 +74,9 @@ signatures:
         command: sudo ls -l /opt/openziti/etc/identities
         expect: a `.json` file for this identity if it is already enrolled. In that case, stop here.
         run-on: the client (Linux package)
-      - repair: If `ziti edge list enrollments` shows one for this identity, delete it, because it blocks a new token.
+      - repair: >-
+          If `ziti edge list enrollments 'limit none'` shows an enrollment for this identity, delete it, because it
+          blocks a new token.
         command: ziti edge delete enrollment {.id|the enrollment ID}
         warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.

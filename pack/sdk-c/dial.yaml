@@ -361,7 +361,8 @@ signatures:
     steps:
       - check: Retry the connection. If it fails again, check the identity's access.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-        expect: 'OKAY and `Dial: Y`. For an ERROR row, add `| zlog` to get the repair, and skip the next step.'
+        expect: >-
+          OKAY and `Dial: Y`. With `Dial: N`, restore its Dial policy. For an ERROR row, add `| zlog` to get the repair.
         for: no-service-policy
       - case: the client is an SDK application rather than a tunneler
         repair: Restart it.

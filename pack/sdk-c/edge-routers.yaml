@@ -121,7 +121,7 @@ signatures:
 
   - id: client-edge-router-lost
     title: Client disconnected from an edge router
-    resolved-headline: '{subject|The client} lost its connection to {peers} for {duration}'
+    resolved-headline: '{subject|The client} lost its connection to {peers|an edge router} for {duration}'
     category: clients
     severity: warning
     symptom: true
@@ -264,7 +264,7 @@ signatures:
     harmless-note: One occurrence is expected after sleep.
     retried: {limit: 10m, once: true, success: [client-edge-router-given-up]}
     meaning: A latency probe went unanswered, so the client closed the connection in order to reconnect.
-    resolved-meaning: A latency probe went unanswered, so the client closed the connection and reconnected.
+    resolved-meaning: A latency probe went unanswered, so the client closed the connection.
     causes:
       - cause: A firewall or NAT device dropped the idle connection.
       - cause: The device slept or changed networks.

@@ -243,7 +243,7 @@ signatures:
       - cause: The controller issued a certificate, which the client could not load.
         if: {text: [failed to load enrolled certificate]}
     steps:
-      - repair: Correct what the enrollment's first error reports, and retry with the same token.
+      - repair: Correct what the enrollment's first error reports, and retry.
       - repair: If the controller had already accepted a one-time token, issue a new one, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 

@@ -113,7 +113,9 @@ signatures:
         warning: do not restart the client until the file is saved; a renewed certificate exists only in memory.
       - confirm: Before any restart, confirm that the identity file was saved.
         command: ls -l {path|the identity file}
-        expect: a modification time after the last error.
+        expect: >-
+          a modification time after the last error. The client does not retry, but saves the file when the identity's
+          configuration next changes.
         run-on: the client
 
   - id: client-identity-updates-disabled

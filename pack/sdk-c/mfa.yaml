@@ -56,7 +56,9 @@ signatures:
         command: '@tunneler enable_mfa -i {.file|the full path of the identity file}'
         run-on: the client
         for: not unauthorized
-      - confirm: Confirm that the MFA enrollment now shows a secret or a QR code for the authenticator app.
+      - confirm: >-
+          Add the secret that the enrollment shows to an authenticator app, and confirm that the desktop client or
+          `ziti-edge-tunnel verify_mfa` accepts its first code.
     see-also: With `no api session token set`, the request never reached the controller.
 
   - id: client-mfa-code-needed

@@ -321,9 +321,9 @@ signatures:
     steps:
       - check: Measure packet loss to the edge router.
         command: '@ping 20 {.router-address|the address of an edge router}'
-        expect: no lost packets on a healthy path.
+        expect: no lost packets on a healthy path. No reply at all may only mean that ping is blocked.
         run-on: the affected host
-      - case: packets are lost, or several routers failed together
+      - case: some packets are lost, or several routers failed together
         repair: 'Repair the client''s own network connection: its Wi-Fi, VPN or uplink.'
       - case: the failures come at regular intervals
         repair: Raise the idle timeout of the firewall or NAT device on the path.
@@ -384,7 +384,8 @@ signatures:
       - cause: The policies give the identity and the service no edge router in common.
         check: run `ziti edge policy-advisor identities` with the identity and the logged service.
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
-      - cause: The device fails a posture check.
+      - id: invalid-posture
+        cause: The device fails a posture check.
         check: run `ziti edge list posture-checks`.
         if: {text: [INVALID_POSTURE]}
       - cause: The controller is down or unreachable.
@@ -403,9 +404,14 @@ signatures:
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
       - case: the advisor reports an error about routers
-        check: Add `| zlog` to that command to get the repair.
+        check: Run the policy advisor again with `| zlog` added, to get the repair.
+        for: no-router-policy or router-offline
+      - case: the error is `INVALID_POSTURE`
+        recipe: recipe-meet-posture-check
+        with: {service: '{.service}'}
+        for: invalid-posture
       - case: otherwise
-        check: Analyze the controller's log for the reason, such as a failed posture check.
+        check: Analyze the controller's log for the reason.
         command: '@log-recent ziti-controller 1h | zlog'
         run-on: the controller's host
 

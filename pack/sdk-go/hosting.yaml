@@ -129,7 +129,8 @@ signatures:
         expect: at least one row if a retry has succeeded. Without one, nothing hosts the service.
       - check: If it has none, check the identity's Bind permission and routers.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: 'OKAY and `Bind: Y`. For an ERROR row, add `| zlog` to get the repair.'
+        expect: >-
+          OKAY and `Bind: Y`. With `Bind: N`, restore its Bind policy. For an ERROR row, add `| zlog` to get the repair.
         for: no-service-policy or no-router-policy or router-offline
     see-also: The router logs the same `connId`.
 
@@ -164,7 +165,8 @@ signatures:
       - case: otherwise
         check: Check the identity's access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        expect: '`Bind: Y`. For an ERROR row, add `| zlog` to get the repair.'
+        expect: >-
+          OKAY and `Bind: Y`. With `Bind: N`, restore its Bind policy. For an ERROR row, add `| zlog` to get the repair.
     samples:
       match:
         - '{"error":"NOT_FOUND: service with id s1 not found","level":"error","msg":"failed to create bind session for service 0xc000123456","time":"2026-04-02T08:00:00.000Z"}'
@@ -281,7 +283,9 @@ signatures:
     steps:
       - check: Check whether the service still requires encryption.
         command: ziti edge list services 'name="{.service,serviceId}" or id="{.service,serviceId}"'
-        expect: true in the ENCRYPTION REQUIRED column. If it was turned off by mistake, turn it on again.
+        expect: >-
+          true in the ENCRYPTION REQUIRED column. If it was turned off by mistake, turn it on with a `PUT` of the
+          service on the management API; `ziti edge update service` cannot change it.
       - repair: If encryption was turned off on purpose, or no key could be generated, restart the application.
         warning: restarting drops the application's connections.
       - repair: If clients connect through a router's listener, have them use a tunneler or an SDK instead.

@@ -37,7 +37,7 @@ signatures:
         for: resolved
       - confirm: After several minutes, confirm that the tunneler has not been restarted again.
         command: Get-Process ziti-edge-tunnel | Select-Object StartTime
-        expect: the time of the repair, and no later.
+        expect: a time no later than the repair.
         run-on: the client (PowerShell as administrator)
     see-also: '`appears blocked and has been for N times` precedes this message.'
 
@@ -56,8 +56,7 @@ signatures:
     harmless:
       - {then: [windows-monitor-connected], within: 10s}
     meaning: The monitor lost its connection to the tunneler without a shutdown notice.
-    resolved-meaning: >-
-      The tunneler exited without a shutdown notice, so its services were unavailable until it restarted.
+    resolved-meaning: The monitor lost its connection to the tunneler without a shutdown notice.
     causes:
       - cause: The tunneler crashed.
         check: its log ends abruptly.

@@ -517,11 +517,22 @@ signatures:
       - 'unable to reach the zrok controller: %s' # zrok/cmd/zrok2/failure.go, after 2.0.4
     capture: [error]
     meaning: The request got no response, and the command exited.
+    causes:
+      - cause: The instance is down, the API endpoint is wrong, or this network blocks the connection.
+        if: {text: [connection refused, connection reset, i/o timeout, timed out]}
     steps:
       - check: Check which API endpoint zrok is using (`zrok status` before 2.0).
         command: zrok2 status
         expect: the instance where you have your account. Otherwise, run `zrok2 config set apiEndpoint <url>`.
         run-on: the zrok host
+      - check: Request that endpoint from another network.
+        command: '@curl -sSI -m 10 https://{.api|the hostname of the API endpoint}'
+        expect: an HTTP status line if the instance is up.
+      - case: the API responds there
+        repair: Allow its hostname in this network's firewall, proxy or antivirus software.
+        risky: true
+      - case: otherwise
+        repair: Start the zrok controller if you run the instance, or else contact its operator.
     samples:
       match:
         - '{"level":"error","msg":"unable to create share (unable to reach the zrok controller: dial tcp 192.0.2.8:443: i/o timeout)"}'

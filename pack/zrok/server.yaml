@@ -190,8 +190,8 @@ signatures:
         run-on: the zrok controller's host
         warning: check that `zrok status` shows your API endpoint, or the admin token is sent to zrok.io by default.
       - case: you run zrok 2
-        repair: Create the frontend, unless an entry was found, with `--dynamic` if it is a `dynamicProxy`.
-        command: zrok2 admin create frontend {.ziti-id|the logged ID} public
+        repair: Create the frontend, unless an entry was found. For a `dynamicProxy`, add `--dynamic` before `--`.
+        command: zrok2 admin create frontend -- {.ziti-id|the logged ID} public
         run-on: the zrok controller's host
         warning: check that `zrok2 status` shows your API endpoint, or the admin token is sent to zrok.io by default.
       - case: you run zrok 2
@@ -336,7 +336,9 @@ signatures:
       - cause: An attacker is guessing passwords.
     steps:
       - repair: If the failures persist, contact the account's owner, who can reset the password on the login page.
-      - confirm: Confirm that the owner can log in to the zrok web console.
+      - confirm: >-
+          Confirm that the owner can log in and that the failures stop. If they continue, an application has the old
+          password, or someone is guessing it.
 
   - id: zrok-account-limited
     title: zrok account limit reached
