@@ -238,7 +238,7 @@ signatures:
       - cause: The service uses UDP, and nothing listens on the server's port.
         if: {text: [err = -111]}
     steps:
-      - check: Find the service and its backend server.
+      - investigate: Find the service and its backend server.
         command: '@log-recent ziti-edge-tunnel 1h | @search-pattern ''incoming connection|err = -'''
         expect: >-
           the service and the server's `dst_addr` in the line before each error, if they are only milliseconds apart.
