@@ -317,7 +317,7 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	if m == nil {
 		return x
 	}
-	x.Known, x.Title, x.Severity, x.Harmless, x.Meaning = true, m.Title, m.Severity, m.HarmlessNote, m.Summary
+	x.Known, x.Title, x.Severity, x.Harmless, x.Meaning = true, m.Title, m.Severity, m.HarmlessNote, m.SummaryWithBug()
 	for _, c := range m.Causes {
 		x.Causes = append(x.Causes, report.Cause{Cause: c.Cause, Check: c.Check, Confirmed: c.Confirmed})
 	}
@@ -334,8 +334,5 @@ func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 		return x
 	}
 	x.ID, x.IsRule, x.Defect = m.Signature.ID, true, m.Signature.Bug.ForReport()
-	if bug := m.Signature.Bug; bug != nil {
-		x.Meaning += " " + bug.DescribeCauseAndFix("")
-	}
 	return x
 }

@@ -68,6 +68,14 @@ func TestKnownCrash_PlanStartsTheProcess(t *testing.T) {
 	}
 }
 
+func TestPanic_KnownValueResemblesNoBugByFramesAlone(t *testing.T) {
+	t.Parallel()
+	const corrupt = "panic: assertion failed: Page expected to be: 13, but self identifies as 7\n"
+	_, stack, _ := strings.Cut(traceOf(builtInPack(t).Signature("defect-ziti-2682"), ""), "\n")
+	_, out, _ := runZlog(t, corrupt+stack, "diagnose")
+	checkText(t, out, "database-corrupt", "ziti#2682")
+}
+
 func TestDump_NamesTheBugThatItResembles(t *testing.T) {
 	t.Parallel()
 	_, stack, _ := strings.Cut(traceOf(builtInPack(t).Signature("defect-ziti-3277"), ""), "\n")

@@ -88,6 +88,15 @@ func (b *Bug) DescribeCauseAndFix(version string) string {
 		verb, b.Issue, b.WithProduct(b.NearestFix(version)), version)
 }
 
+// introduce names a bug that a message does not prove, with its title and its fix.
+func (b *Bug) introduce(title string) string {
+	if len(b.Fixed) == 0 {
+		return fmt.Sprintf(`The message matches %s, "%s", which has no released fix.`, b.Issue, title)
+	}
+	return fmt.Sprintf(`The message matches %s, "%s", which is fixed in %s.`,
+		b.Issue, title, b.WithProduct(textutil.And(b.Fixed)))
+}
+
 // products maps each program to the product whose version it has.
 var products = map[string]string{
 	"controller": "OpenZiti", "router": "OpenZiti", "tunnel": "OpenZiti", "cli": "OpenZiti",

@@ -23,6 +23,7 @@ type Meaning struct {
 	Title        string
 	Severity     diagnosis.Severity
 	Summary      string
+	BugNote      string // names the bug of the signature and its fix, unless Summary does
 	HarmlessNote string // when the line is harmless, in words
 	Causes       []Cause
 	Steps        []diagnosis.Step
@@ -187,7 +188,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 			writer = "process"
 		}
 		m.Title = fmt.Sprintf(`%s logged "%s"`, Capitalize(writer), words)
-		m.Summary = fmt.Sprintf(`One cause of this message is "%s". %s`, sig.Title, m.Summary)
+		m.Summary = sig.Bug.introduce(sig.Title) + " " + m.Summary
+	} else if sig.Bug != nil {
+		m.BugNote = sig.Bug.DescribeCauseAndFix(at.Version)
 	}
 	if sig.Bug != nil {
 		m.References = append([]string{sig.Bug.URL()}, m.References...)
@@ -197,6 +200,9 @@ func (s *Set) Describe(sig *Signature, r *Reason, at LineContext, value fill.Val
 	at.advise(m, claim{sig: sig, confirmed: confirmed, possible: possible, reasonNamesCause: namesCause})
 	return m
 }
+
+// SummaryWithBug returns the summary of m, followed by its note on a bug, if any.
+func (m *Meaning) SummaryWithBug() string { return strings.TrimSpace(m.Summary + " " + m.BugNote) }
 
 // summarize sets the summary of m: the meaning of its signature, followed by that of a reason, which may be nil.
 func (m *Meaning) summarize(r *Reason, value fill.ValueFunc) {

@@ -42,6 +42,7 @@ diagnoses:
 
   - id: router-unknown
     title: Controller rejected an unknown or unenrolled router
+    resolved-headline: Controller rejected an unknown or unenrolled router for {duration}
     layer: trust
     program: any
     kind: fault

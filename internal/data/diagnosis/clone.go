@@ -24,6 +24,9 @@ func (r *Result) Clone() *Result {
 	for i := range r.Nodes {
 		clone.Nodes[i].Nameless = r.Nodes[i].Nameless
 	}
+	for i := range r.Signatures {
+		clone.Signatures[i].UnprovenBug = r.Signatures[i].UnprovenBug
+	}
 	for i := range r.Diagnoses {
 		d, c := &r.Diagnoses[i], &clone.Diagnoses[i]
 		c.Permanent, c.SharedTitle, c.PlacesDiffer = d.Permanent, d.SharedTitle, d.PlacesDiffer

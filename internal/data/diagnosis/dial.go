@@ -162,5 +162,6 @@ type DialIncident struct {
 	Path     []Hop    `json:"path"`
 	Missing  []string `json:"missing,omitempty"` // logs that would narrow down the cause
 
+	OneClient bool         `json:"-"` // its fact says that only one client fails
 	DecidedBy []table.Rule `json:"-"` // the rows that reported the failures and traced them to their origin
 }

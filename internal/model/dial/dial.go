@@ -42,6 +42,7 @@ type Dial struct {
 	decidedBy   table.Rule        // the row of origins that found the root cause
 	changes     change.List       // the changes between the last success and the first failure
 	scope       string            // a sentence on who is affected, if not everyone is
+	oneClient   bool              // scope says that only one client fails
 	client      *processLog       // the client's log, if no dial reached the network
 	captures    map[string]string // values for the diagnosis, in addition to the captures of decisive
 }

@@ -112,7 +112,7 @@ func (c *Conclusions) addDialFailsFact(group []*Dial) {
 	})
 	first := group[0]
 	about := diagnosis.DialIncident{
-		Service: first.Service, Path: n.path(first), Missing: first.Missing,
+		Service: first.Service, Path: n.path(first), Missing: first.Missing, OneClient: first.oneClient,
 		DecidedBy: first.decidedBy.AddTo(first.reportedBy.AddTo(nil)),
 	}
 	var services []string

@@ -39,6 +39,7 @@ func (n *Network) recordAffectedScope(d *Dial) {
 		return
 	}
 	if countClients(d.failing) == 1 {
+		d.oneClient = true
 		client := cmp.Or(n.failingClient(d), "one client")
 		d.scope = fmt.Sprintf("Dials from %s fail, while %s can dial the service.", client, others)
 		return
@@ -131,8 +132,12 @@ func (n *Network) CommonFactor(services []string, from, to time.Time) string {
 		})
 		for _, l := range logs {
 			if own := countDials(byLog[l]); len(logs) > 1 && 10*own >= 9*total && l.node.Label() != "" {
-				return fmt.Sprintf("%d of the %d failed dials %s %s, while %d other dials succeeded.",
-					own, total, factor.verb, l.node.Label(), succeeded)
+				share := fmt.Sprintf("%d of the", own)
+				if own == total {
+					share = "All"
+				}
+				return fmt.Sprintf("%s %d failed dials %s %s, while %d other dials succeeded.",
+					share, total, factor.verb, l.node.Label(), succeeded)
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 )
 
@@ -30,13 +31,21 @@ func (a *Answer) UnquotedErrorsNote(r *diagnosis.Result, quoted []EvidenceLine) 
 			}
 		}
 	}
-	var titles []string
+	var titles, bugs []string
 	for _, s := range r.Signatures {
 		isError := s.AliasOf == "" && s.Severity.Rank() >= diagnosis.Warning.Rank()
 		hasOwnLine := isCited[s.ID] || !s.Covered && !isOnLineOfDoubt(r, &s)
-		if isError && hasOwnLine && !mentioned[s.ID] && !slices.Contains(titles, s.Title) {
-			titles = append(titles, s.Title)
+		switch {
+		case !isError || !hasOwnLine || mentioned[s.ID]:
+		case s.UnprovenBug != "":
+			textutil.AppendUnique(&bugs, `"`+s.UnprovenBug+`"`)
+		default:
+			textutil.AppendUnique(&titles, s.Title)
 		}
+	}
+	if len(bugs) > 0 {
+		titles = append(titles, textutil.Plural(len(bugs),
+			"a message that resembles the known bug ", "messages that resemble the known bugs ")+textutil.And(bugs))
 	}
 	if len(titles) == 0 {
 		return nil

@@ -49,10 +49,10 @@ func noteResemblingBugs(d *diagnosis.Diagnosis, bugs finding.Bugs) {
 }
 
 // attributeToBug makes a known bug the explanation of a finding. The ordinary explanation becomes an alternative.
-func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning, version string) {
+func attributeToBug(d *diagnosis.Diagnosis, bug *rules.Meaning) {
 	ordinary := *d
 	d.Title = bug.Title
-	d.Summary = bug.Summary + " " + bug.Signature.Bug.DescribeCauseAndFix(version)
+	d.Summary = bug.SummaryWithBug()
 	d.Defect = bug.Signature.Bug.ForReport()
 	d.References = slices.Concat(bug.References, d.References)
 	other := diagnosis.AlternativeCause{Cause: ordinary.Title, Check: ordinary.EstablishedCause()}

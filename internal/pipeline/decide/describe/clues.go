@@ -69,6 +69,17 @@ func whyCluesAreUnchecked(c *finding.Linked) string {
 	return ""
 }
 
+// knownCauseHeadline returns the headline of the line that produced the incident of c, or "" if there is none.
+func knownCauseHeadline(c *finding.Linked) string {
+	set, inc := c.Scope.Rules, c.Incident
+	if inc.Cause == nil {
+		return ""
+	}
+	return fillComplete(set.Signature(inc.Cause.Signature).Headline,
+		func(string) string { return withKinds(set, inc.CauseOn) },
+		func(string) []string { return inc.CauseOn.Names() })
+}
+
 // describeKnownCause puts the line that produced the incident of c, with its meaning and steps, before the failure.
 func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *finding.Linked) {
 	line := c.Incident.Cause
@@ -78,9 +89,7 @@ func describeKnownCause(d *diagnosis.Diagnosis, advice *finding.Advice, c *findi
 	d.Clues = append(d.Clues, e)
 
 	ensureHeadline(d)
-	cause := fillComplete(sig.Headline, func(string) string { return withKinds(c.Scope.Rules, c.Incident.CauseOn) },
-		func(string) []string { return c.Incident.CauseOn.Names() })
-	d.Headline = cmp.Or(cause, sig.Title) + "; " + diagnosis.LowerFirstWord(d.Headline)
+	d.Headline = cmp.Or(knownCauseHeadline(c), sig.Title) + "; " + diagnosis.LowerFirstWord(d.Headline)
 	when := "as the failures began"
 	if delay := c.Incident.From.Sub(line.At); delay >= time.Second {
 		when = textutil.Duration(delay) + " before the first failure"

@@ -82,6 +82,8 @@ func TestFindings_Bugs(t *testing.T) {
 	absent, likely := with(finding.Bugs{RuledOut: true}), with(finding.Bugs{Possible: list(open, bug), Likely: bug})
 	const upgrade = "Wait. Upgrade to 1.2.0 or a later patch release."
 	check(t, []row{
+		{"an unproven bug is named once", described("unproven 0 | the widget pool is empty").Summary,
+			`The message matches a/b#7, "Leak", which is fixed in 1.2.0. Meaning.`},
 		{"the nearest fix", stepsOf("bug 0 version=v1.1.0"), upgrade},
 		{"all fixes for an unknown version", stepsOf("bug 0"), "Wait. Upgrade to at least 1.2.0 or 2.0.1, whichever is in or follows your release series."},
 		{"no fix", stepsOf("open-bug 0"), ""},

@@ -80,6 +80,13 @@ signatures:
   - {id: named, FAILURE, headline: "{subject} cannot reach {peers}", resolved-headline: "{nodes} lost {peers} for {duration}"}
   - {id: caused, FAILURE, remedy: Unused., steps: [{do: List., command: ls}, {do: Wipe., warning: Data is lost.}], retried: {success: [up]},
      causes: [{cause: A proxy, check: Look., confirmed-by: [via proxy], headline: A proxy interferes}]}
+  - {id: retold, FAILURE, resolved-headline: "It failed for {duration}"}
+  - {id: erased, LINE, severity: info, headline: "{subject} was erased", produces: [control]}
+  - {id: explained, title: Failure, category: raft, severity: error, texts: ["unable to load the gadget catalog file: %v"],
+     causes: [{cause: Its format, confirmed-by: [cannot parse]}]}
+  - {id: jam-bug, title: Failure, category: raft, severity: error, texts: ["unable to load the gizmo catalog file: %v"], bug: {issue: "a/b#6"}}
+  - {id: unproven, title: Leak, meaning: Meaning., category: raft, severity: error, texts: [the widget pool is empty],
+     bug: {issue: "a/b#7", fixed: [1.2.0], conclusive: false}}
   - {id: units, FAILURE, steps: [{recipe: recipe-units}]}
   - {id: vague, FAILURE, symptom: true, operation: login, program: router}
   - {id: rejected, FAILURE, operation: login, program: controller}

@@ -49,12 +49,20 @@ func TestFindings_Headline(t *testing.T) {
 	headline := func(log string, options ...option) any {
 		return described(log+"; up@c9 0", append(list(incident()), options...)...).Headline
 	}
+	erased := func(name string) option {
+		return func(c *finding.Linked) {
+			c.Incident.Cause, c.Incident.CauseOn = c.Scope.Of("erased")[0], entities(name)
+		}
+	}
 	plain, quorum := asRule("plain"), asRule("quorum")
 	const refused, typo = " | connection refused", "failed 0 | bad address: missing port"
 	check(t, []row{
 		{"a signature's own", headline("named@r1 0 peer=c1; named@r2 0 peer=c1"), "Routers r1 and r2 cannot reach c1"},
 		{"with a generic name", headline("named@router 0 peer=c1"), "The router cannot reach c1"},
 		{"once resolved", headline("named@r1 0 peer=c1", resolved), "r1 lost c1 for about 10m"},
+		{"one that retells the title gets its place", headline("retold@r1 0 peer=c1", resolved), "It failed for about 10m (c1)"},
+		{"a known cause names the place once", headline("failed 0 peer=r1; erased 0", erased("r1")), "Router r1 was erased; failure"},
+		{"but not another place", headline("failed 0 peer=r1; erased 0", erased("r2")), "Router r2 was erased; failure (r1)"},
 		{"not with an unknown value", headline("named@r1 0"), "Failure (r1)"},
 		{"a single log has no name", described("named@r1 0 peer=c1", incident()).Headline, ""},
 		{"nor has standard input", fillComplete("{node} failed", func(string) string { return diagnosis.ThisNode }, nil), ""},
@@ -242,7 +250,7 @@ func TestFindings_CommonFactorOfDials(t *testing.T) {
 		return One(c, nil).Summary
 	}
 	check(t, []row{
-		{"one client has all failures", summary(incident()), "Meaning. 9 of the 9 failed dials came from t1, while 8 other dials succeeded."},
+		{"one client has all failures", summary(incident()), "Meaning. All 9 failed dials came from t1, while 8 other dials succeeded."},
 		{"a known place makes that redundant", summary(fault("gone", "c1")), "Is down."},
 	})
 }

@@ -57,6 +57,9 @@ func TestFindings_Quotation(t *testing.T) {
 		{"the last of the most severe lines", quoted(described("failed 0 1 1" + odd + "failed 2" + strings.Replace(odd, "error", "warning", 1))), "1 2* 3"},
 		{"preferably with the error of the title", quoted(described("failed 0" + strings.Replace(odd, "error", "fatal", 1) + "failed 1" + logged("no space left"))), "1 2*"},
 		{"a long unknown error is quoted whole", described("wrapper 0" + logged(wrapped+long)).QuoteWhole, true},
+		{"unless it confirms a cause", described("explained 0" + logged("unable to load the gadget catalog file: cannot parse: "+long)).QuoteWhole, false},
+		{"which another does not", described("explained 0" + logged("unable to load the gadget catalog file: "+long)).QuoteWhole, true},
+		{"or only a bug logs it", described("jam-bug 0" + logged("unable to load the gizmo catalog file: "+long)).QuoteWhole, false},
 		{"a short one is not", described("wrapper 0" + logged(wrapped+"odd")).QuoteWhole, false},
 		{"nor a known message", described("failed 0" + logged(long)).QuoteWhole, false},
 	})

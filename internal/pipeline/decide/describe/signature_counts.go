@@ -32,7 +32,7 @@ func Signatures(r *diagnosis.Result, scopes []*finding.Scope, found []*finding.L
 					FromScript: sig.Category == "scripts", Normal: sig.HarmlessNote,
 					First: diagnosis.Time{Time: m.At}, ExplainedBy: explainedBy[sig.ID], Covered: !quoted[sig.ID]}
 				if sig.Bug != nil && !isReportedBug(sig, found) {
-					t.Title = "Resembles a known bug: " + t.Title
+					t.Title, t.UnprovenBug = "Resembles a known bug: "+sig.Title, sig.Title
 				}
 				by[sig.ID] = t
 			}

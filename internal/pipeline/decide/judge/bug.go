@@ -57,6 +57,10 @@ func (j *judge) judgeBugs(c *finding.Judged) {
 func (j *judge) findBugsInStack(c *finding.Judged) {
 	for _, m := range c.Best.Evidence {
 		for _, x := range j.bugMatches()[m.Position()] {
+			// A rule that knows the value of a panic explains it better than a function that the stack passes through.
+			if !c.Rule.Symptom && x.sig.Panic == "" && strings.HasPrefix(x.Text, "panic: ") {
+				continue
+			}
 			isPossible := len(x.sig.Frames) > 0 && !j.RulesOutBug(x.sig, x.Match)
 			if isPossible && len(c.Bugs.Possible) < maxPossibleBugs && !slices.Contains(c.Bugs.Possible, x.sig) {
 				c.Bugs.Possible = append(c.Bugs.Possible, x.sig)
