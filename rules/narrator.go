@@ -16,7 +16,7 @@ func (n *Narrator) Tell(current, resolved string) string {
 	switch {
 	case !n.Resolved, n.isGeneral:
 		return current
-	case resolved != "":
+	case resolved != "", current == "":
 		return resolved
 	}
 	n.isGeneral = true
