@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/rules"
 )
 
 // leadUp is how long before the onset of an incident a symptom can be part of it. Raft takes a few seconds to give up
@@ -26,6 +27,9 @@ func reportedEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.E
 		at := LineTime(r, &e).Time
 		if reported.Contains(e.Time.Time) || reported.Contains(at) {
 			return true
+		}
+		if e.Key && e.Signature == d.ID && len(d.Occurrences) == 1 {
+			return true // whatever its time, which is wrong if the node's clock had jumped
 		}
 		precedesAll := len(d.Occurrences) > 0 && at.Before(d.Occurrences[0].From.Time)
 		return e.Key && precedesAll && d.From.Sub(at) <= event.Related
@@ -125,7 +129,8 @@ func dropIrrelevant(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []Evidence
 }
 
 // isSideIssue reports whether l, one of rows, is a supporting line that came after the recovery, repeats the error of
-// the line before it, or is from a bystander whose part a labeled line already shows.
+// the line before it, only shows from outside that a process is down, or is from a bystander whose part a labeled line
+// already shows.
 func isSideIssue(r *diagnosis.Result, d *diagnosis.Diagnosis, l EvidenceLine, rows []EvidenceLine) bool {
 	if isProof(d, &l.Evidence) {
 		return false
@@ -136,9 +141,24 @@ func isSideIssue(r *diagnosis.Result, d *diagnosis.Diagnosis, l EvidenceLine, ro
 	if slices.ContainsFunc(rows, l.repeatsErrorOf) {
 		return true
 	}
+	if !slices.Contains(d.Nodes, l.Node) && explainsOwnFailure(r, d, rows) {
+		return true
+	}
 	isBystander := len(d.Place) == 0 && !slices.Contains(d.Nodes, l.Node)
 	isLabeledOnNode := func(o EvidenceLine) bool { return o.Node == l.Node && o.isLabeled() }
 	return isBystander && slices.ContainsFunc(rows, isLabeledOnNode)
+}
+
+// explainsOwnFailure reports whether d is about a process that failed, and one of rows is that process's own error.
+func explainsOwnFailure(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []EvidenceLine) bool {
+	return slices.ContainsFunc(rows, func(l EvidenceLine) bool {
+		if !slices.Contains(d.Nodes, l.Node) || !isFailure(r, &l.Evidence) {
+			return false
+		}
+		isQuoted := func(c diagnosis.Crash) bool { return quotesCrash(l.Evidence, c) }
+		isProcessError := l.Key && d.Layer == string(rules.ProcessLayer)
+		return isProcessError || slices.ContainsFunc(r.Crashes, isQuoted)
+	})
 }
 
 // repeatsErrorOf reports whether l directly follows previous, and wraps the same error in other words.

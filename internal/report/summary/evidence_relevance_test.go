@@ -45,3 +45,35 @@ func TestEvidence_OnlyLinesThatBearOnTheIncident(t *testing.T) {
 		}
 	}
 }
+
+func TestEvidence_FailedProcessNeedsNoWitness(t *testing.T) {
+	for _, c := range []struct {
+		layer   string
+		crashes []diagnosis.Crash
+		want    int
+	}{
+		{"process", nil, 1},
+		{"trust", []diagnosis.Crash{{Source: "a.log"}}, 1},
+		{"trust", nil, 2},
+	} {
+		d := &diagnosis.Diagnosis{ID: "fault", Nodes: []string{"a"}, Evidence: []diagnosis.Evidence{
+			{Source: "a.log", Node: "a", Phrase: "invalid database", Key: true},
+			{Source: "b.log", Node: "b", Phrase: "connection refused"},
+		}}
+		d.Layer = c.layer
+		if got := selectEvidence(&diagnosis.Result{Crashes: c.crashes}, d); len(got) != c.want || got[0].Node != "a" {
+			t.Errorf("%s with %d crashes: got %+v, want %d rows", c.layer, len(c.crashes), got, c.want)
+		}
+	}
+}
+
+func TestEvidence_ProofSurvivesAClockJump(t *testing.T) {
+	d := &diagnosis.Diagnosis{ID: "fault", Evidence: []diagnosis.Evidence{
+		{Source: "a.log", Line: 1, Signature: "fault", Time: atHour(1), Key: true},
+		{Source: "a.log", Line: 2, Signature: "other", Time: atHour(1), Key: true},
+	}}
+	setOccurrences(d, []diagnosis.Occurrence{{From: atHour(9), Last: atHour(9), Status: diagnosis.Ongoing}})
+	if got := selectEvidence(&diagnosis.Result{}, d); len(got) != 1 || got[0].Line != 1 {
+		t.Errorf("got %+v, want only the finding's own line", got)
+	}
+}

@@ -23,13 +23,16 @@ func symptomsOf(r *diagnosis.Result, d *diagnosis.Diagnosis, rows []EvidenceLine
 }
 
 // decidingRow returns the index of the line that the finding is named after, or else of its most frequent key failure,
-// or else of the first warning or error. It returns -1 if there is none.
+// or else of the first warning or error. For a failing dial, that must be a key line. It returns -1 if there is none.
 func (r *evidenceRanker) decidingRow(rows []EvidenceLine) int {
 	if own := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Signature == r.d.ID }); own >= 0 {
 		return own
 	}
 	isFailure := func(l EvidenceLine) bool { return r.severity[l.Signature].Rank() >= diagnosis.Warning.Rank() }
 	best := slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Phrase != "" || isFailure(l) })
+	if r.d.Dial != nil && best >= 0 && !rows[best].Key { // the lines that trace a dial have no severity, but say why
+		return slices.IndexFunc(rows, func(l EvidenceLine) bool { return l.Key && l.Note == "" })
+	}
 	if best < 0 || r.d.Members != nil { // single events decide what happens to a cluster, and the retries only follow
 		return best
 	}

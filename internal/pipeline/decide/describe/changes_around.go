@@ -69,9 +69,9 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 		isAtEnd := inc.Status == diagnosis.Resolved && left >= -event.Nearby && left <= finding.Together
 		switch {
 		case ahead > event.Related, ahead > event.Nearby && workedSince(c, l.From):
+		case ahead >= -event.Simultaneous && isAboutStart(c, name, l.From):
 		case ahead >= time.Second:
 			before = turn(textutil.Duration(ahead) + " before the first failure")
-		case ahead >= -event.Simultaneous && isAboutProcess(c, name): // the finding describes this very start
 		case ahead >= -event.Simultaneous:
 			before = cmp.Or(before, turn("as the failures began"))
 		case isAtEnd && left > event.Simultaneous:
@@ -85,9 +85,28 @@ func startsAround(c *finding.Linked, name string) []diagnosis.Turn {
 	return slices.DeleteFunc([]diagnosis.Turn{before, after}, func(t diagnosis.Turn) bool { return t.What == "" })
 }
 
-// isAboutProcess reports whether c is a diagnosis of the process of a node, such as a startup that fails.
-func isAboutProcess(c *finding.Linked, node string) bool {
-	return c.Kind == finding.Rule && c.Rule.Layer == rules.ProcessLayer && slices.Contains(c.Nodes, node)
+// isAboutStart reports whether c is a failure of the process of a node at the time of its start. An error that only a
+// startup logs always follows a start, so that start is no news.
+func isAboutStart(c *finding.Linked, node string, start time.Time) bool {
+	if c.Incident.Lead().Layer != rules.ProcessLayer || !slices.Contains(c.Nodes, node) {
+		return false
+	}
+	isAtStart := func(at time.Time) bool { return at.Sub(start).Abs() <= event.Simultaneous }
+	return isAtStart(c.Incident.From.Time) || isAtStart(c.Incident.Lead().Lines[0].At)
+}
+
+// isPlainStart reports whether line is the start of a process with the version that it had before.
+func isPlainStart(s *finding.Scope, line *event.Match) bool {
+	node := s.History.Node(line.Node)
+	if node == nil {
+		return false
+	}
+	l := node.LifetimeAt(line.At)
+	if l == nil || l.StartLine() == nil || line.At.Sub(l.From) > event.Simultaneous {
+		return false
+	}
+	former := node.VersionAt(l.From.Add(-1))
+	return former == "" || former == node.VersionAt(line.At)
 }
 
 // workedSince reports whether what fails in the incident of c still worked after a start. Raft needs no request to

@@ -99,7 +99,7 @@ func TestDescribeRule_TimeAndCountAreThoseOfTheSentence(t *testing.T) {
 
 func TestLineWithReason(t *testing.T) {
 	line := func(log, id string) int {
-		return cmp.Or(lineWithReason(linked(log, incident("rejected"), fault(id, "c1")).Incident), &event.Match{}).Line
+		return cmp.Or(lineWithReason(testRules(), linked(log, incident("rejected"), fault(id, "c1")).Incident), &event.Match{}).Line
 	}
 	const full = "failed 0 peer=r1 | no space left;"
 	check(t, []row{
@@ -170,5 +170,46 @@ func TestFindings_SummaryNamesWhatTheCausesOmit(t *testing.T) {
 		{"a bug with the same frames, beside a confirmed cause", namesBug("caused 0 | via proxy", "suspect"), true},
 		{"one without frames", namesBug("caused 0 | via proxy", "bug"), false},
 		{"the open causes list it", namesBug("failed 0", "suspect"), false},
+	})
+}
+
+func TestEvidence_RefusalsBeforeTheProof(t *testing.T) {
+	remaining := func(first, last float64, text string) any {
+		d := diagnosis.Diagnosis{Evidence: []diagnosis.Evidence{
+			{Time: stamp(first), Last: stamp(last), Text: text},
+			{Time: stamp(10), Last: stamp(20), Text: "has expired", Key: true},
+		}}
+		dropEarlyRefusals(&d, testRules())
+		return len(d.Evidence)
+	}
+	check(t, []row{
+		{"a restart", remaining(9, 9.5, "connection refused"), "1"},
+		{"an outage", remaining(0, 9.5, "connection refused"), "2"},
+		{"refusals that go on", remaining(9, 15, "connection refused"), "2"},
+		{"another error", remaining(9, 9.5, "no space left"), "2"},
+	})
+}
+
+func TestEvidence_QuotesTheAddressThatKeepsFailing(t *testing.T) {
+	c := linked("failed 0 peer=r1 port=1 | tcp r1:1: connection refused;"+
+		"failed 1 5 1 peer=r2 port=1 | tcp r2:1: connection refused", fault("gone", "r2"))
+	if got := lineWithReason(testRules(), c.Incident); got.Line != 2 {
+		t.Errorf("got line %d, want the first attempt at the new address", got.Line)
+	}
+}
+
+func TestEvidence_StartIsNoChangeForAStartupError(t *testing.T) {
+	quotes := func(failure, version string) any {
+		c := linked(failure+"; edit 5", incident(),
+			withHistory("started@c1 0 id=c1 version=v1.6.8", "started@c1 5 id=c1 version="+version))
+		c.Incident.Changes = []finding.Change{{Line: c.Scope.Of("edit")[0], Description: "c1 started", Related: true}}
+		d := describeAll(c)[0]
+		return show(quoted(d), len(d.WhatHappened))
+	}
+	check(t, []row{
+		{"a startup error", quotes("failed 5 layer=process", "v1.6.8"), "1 0"},
+		{"after an upgrade", quotes("failed 5 layer=process", "v1.6.9"), "1 2* 0"},
+		{"a later error", quotes("failed 6 layer=process", "v1.6.8"), "1 2* 0"},
+		{"a failing connection", quotes("failed 5", "v1.6.8"), "1 2* 0"},
 	})
 }
