@@ -15,6 +15,8 @@ reasons:
 actions: [{name: start, args: [unit], command: 'start {unit}'}]
 recipes:
   - {id: recipe-renew, title: Renew, steps: [{do: Issue.}, {do: Install.}]}
+  - {id: recipe-test, title: Test, purpose: confirm, steps: [{confirm: Test.}]}
+  - {id: recipe-outer, title: Outer, steps: [{do: Stop.}, {recipe: recipe-renew, warning: keep the key.}]}
 signatures:
   - id: lost
     title: Cannot connect
@@ -64,6 +66,28 @@ func TestDescribe_OneRuleSuppliesTheSteps(t *testing.T) {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %q, want %q", name, c[0], c[1])
 		}
+	}
+}
+
+func TestDescribe_ConfirmationInRecipeChangesNothing(t *testing.T) {
+	for line, first := range map[string]string{
+		"connection refused": "[{check: Look.}, ",
+		"proxy":              "[{repair: Bypass., for: proxied}, ",
+	} {
+		got, want := planFor(t, line, first+"{recipe: recipe-test}]"), planFor(t, line, first+"{confirm: Test.}]")
+		if got != want {
+			t.Errorf("%s: got %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestProcedure_KeepsWarningOfNestedRecipe(t *testing.T) {
+	set, err := Load([]File{{Name: "pack.yaml", Text: ownerPack + "[]", Builtin: true}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := set.Procedure(set.Recipe("recipe-outer"), Target{}).Steps[1].Danger; got != "keep the key." {
+		t.Errorf("got the warning %q", got)
 	}
 }
 

@@ -128,6 +128,7 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 // left to the reader.
 func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard) []diagnosis.Step {
 	steps = diagnosis.SettleChoices(steps)
+	steps = diagnosis.WarnInRecipes(steps, len(steps)) // a nested recipe has no summary to show its warning
 	confirmation := len(steps) - 1
 	if confirmation < 0 || steps[confirmation].Purpose != diagnosis.ToConfirm {
 		confirmation = len(steps)
