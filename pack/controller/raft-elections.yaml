@@ -70,6 +70,7 @@ signatures:
     when:
       - {msg: "no known peers, aborting election"}
     effect: waiting
+    harmless: [{then: [edge-initialized]}]
     harmless-note: A new controller logs this once at startup, then waits to be initialized or added.
     meaning: >-
       The controller has no Raft configuration. It has not been initialized or added to a cluster, or it cannot find

@@ -36,6 +36,11 @@ func (j *judge) limitToInput(c *finding.Judged) {
 // judgeDoubt removes from the doubt c the lines that the excerpt shows to be over, or that belong to a resolved finding
 // in found. It reports whether any line remains.
 func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
+	for i, harmless := range j.Rules.HarmlessConditions(c.Signature) {
+		if len(harmless.Then) > 0 && !harmless.DependsOnEpisode() {
+			c.Lines = slices.DeleteFunc(c.Lines, j.harmlessPredicate(&harmless, i))
+		}
+	}
 	c.Lines = slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
 		isPast := !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since))

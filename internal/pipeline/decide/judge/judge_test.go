@@ -223,6 +223,8 @@ func TestRun_InputQuality(t *testing.T) {
 		{"a single line", grade("fatal 1", excerpt), "likely unknown unknown false"},
 		{"a recovery stands", grade("fatal 1; up 2", excerpt), "likely over over false"},
 		{"a recent doubt", standing("no-ca 1 | doubt; ok 10"), "no-ca"},
+		{"a doubt that a later line settles", standing("then 1 | doubt; up 2"), ""},
+		{"an earlier line does not", standing("up 1; then 2 | doubt"), "then"},
 		{"an untimed doubt", standing("no-ca | doubt; ok 60"), "no-ca"},
 		{"a doubt that stopped", standing("no-ca 1 | doubt; ok 11"), ""},
 		{"a doubt before the range", standing("no-ca 1 | doubt", func(s *finding.Scope) { s.Since = minute(2) }), ""},
