@@ -334,11 +334,10 @@ signatures:
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
         expect: their names. A missing row is an identity that was deleted.
       - case: both should host the service
-        repair: Set `listenOptions.identity` to `$tunneler_id.name` in the host config, using the console or the CLI.
-        command: ziti edge update config {.name|the config name} -d {.json|the new value}
-        warning: >-
-          the CLI replaces the whole config, so save it first with `ziti edge list configs -j`. Clients that dial the
-          old fixed name will fail.
+        repair: Set `listenOptions.identity` to `$tunneler_id.name` in the host config.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: clients that dial the old fixed name will fail.
       - case: the host re-enrolled
         repair: Stop the client that uses the old identity. Its terminator is removed when it disconnects.
         run-on: the hosting tunneler's host

@@ -280,7 +280,7 @@ signatures:
         if: {text: [service bus]}
       - cause: The broker credentials are wrong.
         confirmed-by: [username or password not allowed]
-        if: {not-text: [error declaring queue, error getting amqp channel]}
+        if: {not-text: [error declaring queue, error getting amqp channel, dial tcp]}
       - cause: The queue already exists with different properties.
         check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
         if: {text: [PRECONDITION_FAILED]}
@@ -297,6 +297,14 @@ signatures:
         repair: Start the broker, and make sure that it does not listen only on 127.0.0.1 or behind a closed firewall.
         run-on: the broker's host
         for: broker-down
+      - case: the broker is at another address
+        repair: Correct the handler's `url` under `events` in the configuration, and restart the controller.
+        command: '@restart ziti-controller'
+        run-on: the controller's host
+        warning: >-
+          restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
+        impact: stop
+        if: {text: [amqp server at …dial tcp]}
       - case: the handler under `events` has the wrong address, credentials or queue settings
         repair: Correct them in the configuration, and restart the controller.
         command: '@restart ziti-controller'
@@ -304,6 +312,7 @@ signatures:
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
         impact: stop
+        if: {not-text: [amqp server at …dial tcp]}
       - confirm: Confirm that new events reach the broker. The controller reconnects automatically within 5 minutes.
       - repair: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.

@@ -577,12 +577,9 @@ signatures:
         expect: their names.
         for: malformed-config
       - repair: If one has the value that the error rejects, correct it.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this changes every service that uses the config.
         for: malformed-config
       - check: Check that the router is connected. If it is and the message recurs, report it as an OpenZiti bug.
         command: ziti fabric list routers 'true limit none'

@@ -468,10 +468,7 @@ diagnoses:
         expect: the same `addresses` and `portRanges` in both.
       - case: the connections are meant for {dial.other}
         repair: Change the address in the intercept config of {dial.service}, or remove the client from its Dial policy.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: if both services share one config, create a new one. An edit would change both.
       - case: otherwise

@@ -443,10 +443,7 @@ signatures:
         command: ziti edge list service configs {service-id|the service} -j
         expect: the `name` of each config, and a port in `portRanges` that `allowedPortRanges` lacks.
       - repair: Add the port to `allowedPortRanges`, or remove it from the intercept config.
-        command: |-
-          ziti edge show config {.config|the name of that config} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the name of that config} -f config.json
+        command: '@edit-service-config {.config|the name of that config}'
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         risky: true

@@ -38,10 +38,7 @@ recipes:
       - do: Find the service's host config, whose type is host.v1 or host.v2.
         command: ziti edge list service configs {service|the service}
       - do: Set its `address` to that of the server, in place of any `forwardAddress`, and check its `port`.
-        command: |-
-          ziti edge show config {config|the name of the host config} > config.json &&
-          vi config.json &&
-          ziti edge update config {config|the name of the host config} -f config.json
+        command: '@edit-service-config {config|the name of the host config}'
         run-on: any host with the ziti CLI
         warning: this changes every service that uses the config.
 
@@ -632,10 +629,7 @@ diagnoses:
       - repair: >-
           Add the requested port to `allowedPortRanges` in the host config. If it should stay blocked, remove it from
           the intercept config instead.
-        command: |-
-          ziti edge show config {.config|the name of that config} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the name of that config} -f config.json
+        command: '@edit-service-config {.config|the name of that config}'
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         for: allowed-port-ranges
@@ -647,10 +641,7 @@ diagnoses:
       - repair: >-
           Add the rejected value to `allowedAddresses` or `allowedProtocols`, as the error says.
           If it should stay blocked, remove it from the intercept config instead.
-        command: |-
-          ziti edge show config {.config|the name of that config} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the name of that config} -f config.json
+        command: '@edit-service-config {.config|the name of that config}'
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service gains access to what you add.
         for: not allowed-port-ranges or source-ip or no-destination
@@ -660,10 +651,7 @@ diagnoses:
         expect: the `name` of each config, and a `sourceIp` that the list does not cover.
         for: source-ip
       - repair: If that source IP is intended, add it to `allowedSourceAddresses`. Otherwise, correct `sourceIp`.
-        command: |-
-          ziti edge show config {.config|the name of that config} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the name of that config} -f config.json
+        command: '@edit-service-config {.config|the name of that config}'
         run-on: any host with the ziti CLI
         warning: every identity that can dial the service can then reach the server from that address.
         for: source-ip
@@ -784,10 +772,7 @@ diagnoses:
           `bindUsingEdgeIdentity`, the name of a hosting identity.
       - case: they differ
         repair: Make `dialOptions.identity` and `listenOptions` match, or remove the ID from both.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
       - case: otherwise

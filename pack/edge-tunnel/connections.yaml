@@ -554,9 +554,6 @@ signatures:
         risky: true
       - case: otherwise
         repair: Add this address and port to the intercept.v1 config, unless the application dials the wrong one.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this changes every service that uses the config.

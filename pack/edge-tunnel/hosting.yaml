@@ -236,7 +236,14 @@ signatures:
       - investigate: Read the log of the server, to find out why it was not listening.
         run-on: "{server.host|the server's host}"
         for: [resolved, connection-refused, not through-proxy]
-      - repair: Start the server's host, or allow the port through the firewalls between it and the tunneler.
+      - check: Test the connection to the backend server.
+        command: '@test-port {.address,.host} {.port}'
+        expect: the same error while the fault lasts. If it connects, retry the service before you change anything.
+        run-on: the affected host
+        for: [connection-timed-out, server-down, not through-proxy]
+      - repair: >-
+          Start {server.host|the server's host} if it is down. Otherwise, allow the tunneler's connections to
+          {server|the server's port} through the firewalls between them.
         for: [connection-timed-out, server-down, not through-proxy]
         risky: true
       - investigate: >-
@@ -350,14 +357,9 @@ signatures:
       - repair: >-
           Widen the host config's `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
           `allowedSourceAddresses`. If the connection should stay blocked, narrow the intercept config instead.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: >-
-          every client of the service can reach whatever you allow here, so keep the ranges narrow. The file replaces
-          the whole config, so keep a copy of the original.
+        warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
         for: not client-didnt-send
         risky: true
       - repair: Have the application send its destination as app data, or give it a service with a fixed destination.
@@ -400,10 +402,7 @@ signatures:
         expect: an address, or a variable such as `$src_ip` for the client's own address.
       - case: the server does not need that source address
         repair: Remove `sourceIp` from the intercept config.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: this locks clients out if the server accepts only that source address.
         for: not eaddrinuse or getaddrinfo
@@ -456,11 +455,10 @@ signatures:
       - check: Find the service's host config.
         command: ziti edge list service configs {service} -j
         expect: one of type host.v1 or host.v2, with its `name` and, under `data`, the setting that the error quotes.
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > new.json
-      - repair: Correct that setting in new.json, and apply the file. The tunneler picks up the change automatically.
-        command: ziti edge update config {.config|the config name} -f new.json
-        warning: the file replaces the whole config for every service that uses it, so save the old one first.
+      - repair: Correct that setting. The tunneler picks up the change automatically.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
       - repair: Restart the tunneler after correcting `forwardPort`.
         command: '@restart ziti-edge-tunnel'
         run-on: the hosting tunneler's host
@@ -482,12 +480,9 @@ signatures:
         command: ziti edge list service configs {.service} -j
         expect: the config's `name`, and an `identity` that is not a string or a timeout that is not a number.
       - repair: Make the identity a string, or the timeout a number.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this changes every service that uses the config.
       - confirm: Connect to the service again, and confirm that the tunneler no longer logs this error.
     samples:
       match:

@@ -179,13 +179,12 @@ signatures:
       - check: Find the service's host config.
         command: ziti edge list service configs {.service} -j
         expect: one of type host.v1 or host.v2, with its `name` and the edited `data`.
-      - repair: Export that config.
-        command: ziti edge show config {.config|the config name} > host.json
       - repair: >-
-          Undo the edit in host.json, or correct what it allows (`allowedPortRanges`, `allowedAddresses`,
-          `allowedProtocols`) or dials (`address`, `port`). Then apply the file.
-        command: ziti edge update config {.config|the config name} -f host.json
-        warning: the file replaces the whole config for every service that uses it, so keep a copy of the original.
+          Undo the edit, or correct what it allows (`allowedPortRanges`, `allowedAddresses`,
+          `allowedProtocols`) or dials (`address`, `port`).
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
     samples:
       match:
         - '(77)[      900.000]    INFO tunnel-cbs:ziti_tunnel_cbs.c:483 new_ziti_host() changing host for service[billing] with host.v1 = {"address":"10.1.1.5","port":5432,"protocol":"tcp"}'

@@ -144,10 +144,7 @@ network:
         - repair: >-
             Add {names} to `allowedPortRanges` in the host config. If a port should stay blocked, remove it from the
             intercept config instead. `ziti edge list service configs SERVICE` shows their names.
-          command: |-
-            ziti edge show config {.config|the name of that config} > config.json &&
-            vi config.json &&
-            ziti edge update config {.config|the name of that config} -f config.json
+          command: '@edit-service-config {.config|the name of that config}'
           run-on: any host with the ziti CLI
           warning: every identity that can dial the service gains access to what you add.
           for: port-not-allowed

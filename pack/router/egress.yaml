@@ -311,10 +311,7 @@ signatures:
       - repair: >-
           Add {requested|the destination} to `{setting|allowedAddresses}` in host.v1. If it should stay blocked,
           remove it from intercept.v1 instead.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: every identity that can dial a service with this config gains access to what you add.
         for: not required-but-not
@@ -322,10 +319,7 @@ signatures:
       - repair: >-
           If the client cannot dial through an intercept, replace the `forward` and `allowed` settings in host.v1 with a
           fixed `address`, `port` and `protocol`.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: fixed values send every client of this config to that one destination.
         for: required-but-not

@@ -343,11 +343,10 @@ signatures:
       - check: Inspect the config named in the message.
         command: ziti edge list service configs {.service} -j
         expect: its `name`, and under `data` a value of the wrong type, such as a port in quotes.
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Correct the file and apply it; clients pick up the change automatically.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - repair: Correct the invalid config; clients pick up the change automatically.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
       - confirm: Confirm that the client no longer logs this error after it next refreshes its services.
 
   - id: go-identity-file-unusable

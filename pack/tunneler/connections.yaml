@@ -49,10 +49,7 @@ signatures:
       - repair: >-
           If it is 0 and a router intercepts the service, remove it from the intercept.v1 config, because 0 fails
           every dial there. `ziti tunnel` treats 0 as 15 seconds.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: the change reaches every service that uses this config.
         for: context-deadline-exceeded
@@ -228,15 +225,9 @@ signatures:
           two configs with that domain in `addresses`. `ziti edge list config services <config>` lists their services.
       - repair: >-
           Edit one config. Assign the wildcard to one service that covers all required ports, or use exact hostnames.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          cp config.json old.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: >-
-          the wildcard stops resolving on every affected tunneler until it restarts. This replaces the whole config, so
-          keep old.json to undo it.
+        warning: the wildcard stops resolving on every affected tunneler until it restarts.
       - repair: Restart every tunneler that logged this message to register the wildcard again.
         command: '@restart ziti-router'
         run-on: the tunneler's host
@@ -304,10 +295,7 @@ signatures:
         expect: the config's name, and the value that the error rejects.
         for: bad-value
       - repair: Correct the value in the config.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
         for: bad-value
@@ -423,12 +411,10 @@ signatures:
         command: ziti edge list service configs {serviceId} -j
         expect: a closing bracket for each opening one.
       - case: a template is malformed
-        repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - case: a template is malformed
-        repair: Correct the template and apply the file; tunnelers pick up the change automatically.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        repair: Correct the template; tunnelers pick up the change automatically.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
       - case: otherwise
         repair: Restart the tunneler once the controller is reachable.
         command: '@restart ziti-router'

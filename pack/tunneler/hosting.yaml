@@ -79,10 +79,7 @@ signatures:
         for: not other-os or operation-not-permitted
       - repair: >-
           Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
         for: not other-os
@@ -130,11 +127,10 @@ signatures:
       - check: Inspect the service's host config.
         command: ziti edge list service configs {.service,serviceId} -j
         expect: the config's name, and the value that the error rejects.
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Correct the file and apply it; the tunneler picks up the change automatically.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - repair: Correct the invalid config; the tunneler picks up the change automatically.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
       - confirm: Confirm that the service is hosted.
         command: ziti edge list service terminators {.service,serviceId|the service}
         expect: a terminator for this host within 3 minutes.
@@ -161,13 +157,9 @@ signatures:
         command: ziti edge list service configs {.service} -j
         expect: the config's name, and the same IP version in each rule's `from` and `to`.
       - repair: If a rule is wrong, correct it; the tunneler picks up the change automatically.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          cp config.json old.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
+        warning: this changes every service that uses the config.
       - confirm: Connect to the service from a client, and confirm that the intended server responds.
     see-also: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
 
@@ -257,13 +249,9 @@ signatures:
         command: ziti edge list service configs '{service}' -j
         expect: the config's name, and the value that the error rejects.
       - repair: If a check has that value, correct it; the tunneler picks up the change automatically.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          cp config.json old.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
+        warning: this changes every service that uses the config.
       - confirm: Confirm that the tunneler hosts the service again without logging this error.
     see-also: >-
       The tunneler also removes any `allowedSourceAddresses`, so connections that use the client's source address
@@ -308,13 +296,9 @@ signatures:
         expect: the config's name, and the server's address and response in each check.
       - case: the backend is healthy
         repair: Correct the health check.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          cp config.json old.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
+        warning: this changes every service that uses the config.
       - confirm: After the next health check, confirm that the tunneler no longer logs `health check failed`.
     see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
@@ -367,11 +351,10 @@ signatures:
       - check: Inspect `allowedAddresses` in the service's host config.
         command: ziti edge list service configs {.service} -j
         expect: the config's name, and an entry such as `*example.com`, which should be `*.example.com`.
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Correct the entry and apply the file; the tunneler picks up the change automatically.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - repair: Correct the entry; the tunneler picks up the change automatically.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
       - confirm: Confirm the fix by connecting from a client to a name that the entry covers.
     see-also: Other invalid entries, such as 10.0.0.0/33, are silently treated as hostnames.
 
@@ -424,10 +407,7 @@ signatures:
         command: ziti edge list service configs '{service}' -j
         expect: the server's address, port and protocol, either fixed or in the `allowed` lists.
       - repair: If the config is wrong, correct it.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
         warning: >-
           this changes every service that uses the config, and their clients gain access to any destination that you

@@ -110,11 +110,10 @@ signatures:
       - check: If an unrelated host has become unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}
         run-on: the tunneler's host
-      - repair: Export the service's `intercept.v1` config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
-      - repair: Narrow its addresses and apply the file.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - repair: Narrow the addresses in the service's `intercept.v1` config.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
 
   - id: tunnel-lan-clients-blocked
     title: Tunneler has no lanIf and did not open the firewall
@@ -221,13 +220,9 @@ signatures:
         warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         for: not hosts-file
       - repair: For a `file://` resolver, replace the wildcards in the service's intercept config with hostnames.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          cp config.json old.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
+        warning: this changes every service that uses the config.
         for: hosts-file
       - confirm: Confirm that the hostname that failed now resolves.
         command: '@resolve {.service-hostname|the hostname of a service}'
@@ -295,13 +290,9 @@ signatures:
         expect: a config of type intercept.v1.
         for: no-supported-protocols
       - repair: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
-        command: |-
-          ziti edge show config {.config|the config name} > config.json &&
-          cp config.json old.json &&
-          vi config.json &&
-          ziti edge update config {.config|the config name} -f config.json
+        command: '@edit-service-config {.config|the config name}'
         run-on: any host with the ziti CLI
-        warning: this replaces the whole config for every service that uses it, so keep old.json to undo it.
+        warning: this changes every service that uses the config.
         for: no-supported-protocols
       - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
     see-also: This error is wrapped in `failed to intercept service`.

@@ -316,13 +316,12 @@ signatures:
       - check: Inspect the config of the type named in the message, or `proxy.v1` for a proxy.
         command: ziti edge list service configs {.service} -j
         expect: the config's name, and the value that the error rejects.
-      - repair: Export the invalid config to a file.
-        command: ziti edge show config {.config|the config name} > config.json
       - repair: >-
-          Correct the file and apply it. Tunnelers pick up the change automatically, except `ziti tunnel proxy`, which
+          Correct the invalid config. Tunnelers pick up the change automatically, except `ziti tunnel proxy`, which
           needs a restart.
-        command: ziti edge update config {.config|the config name} -f config.json
-        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        command: '@edit-service-config {.config|the config name}'
+        run-on: any host with the ziti CLI
+        warning: this changes every service that uses the config.
       - confirm: Confirm the fix by connecting to {.service|the service} through this tunneler.
 
   - id: tunnel-agent-not-started
