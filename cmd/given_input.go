@@ -76,7 +76,8 @@ func newGivenInput(c *cobra.Command, in *inputFlags, paths []string) givenInput 
 // A pattern is quoted for zlog to expand, because the flag would take only the first match.
 func afterFlags(paths, words []string) string {
 	all := oneWordFor(paths)
-	if pattern := "*" + filepath.Ext(paths[0]); strings.HasSuffix(all, pattern) {
+	if _, pattern := filepath.Split(all); strings.Contains(pattern, "*") {
+		pattern = pattern[strings.Index(pattern, "*"):] // without the quote that closes the directory
 		all = fill.ShellQuote(filepath.Join(filepath.Dir(paths[0]), pattern))
 	}
 	if all != "" {
@@ -98,7 +99,7 @@ func oneWordFor(paths []string) string {
 		cleaned = append(cleaned, filepath.Clean(path))
 	}
 	slices.Sort(cleaned)
-	dir, extension := filepath.Dir(cleaned[0]), filepath.Ext(cleaned[0])
+	dir := filepath.Dir(cleaned[0])
 	selects := func(pattern string) bool {
 		found, _ := filepath.Glob(filepath.Join(dir, pattern))
 		return slices.Equal(found, cleaned)
@@ -113,8 +114,11 @@ func oneWordFor(paths []string) string {
 		return word
 	case runtime.GOOS == "windows": // PowerShell expands no pattern
 		return ""
-	case slices.Contains([]string{".log", ".txt", ".gz"}, extension) && selects("*"+extension):
-		return word + "*" + extension
+	}
+	for _, pattern := range []string{"*.log", "*.txt", "*.gz", "*.log*"} {
+		if selects(pattern) {
+			return word + pattern
+		}
 	}
 	return ""
 }

@@ -85,6 +85,18 @@ func TestGivenInput_ManyPathsAreOneWord(t *testing.T) {
 	}
 }
 
+func TestGivenInput_RotatedLogsAreOnePattern(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	paths := []string{filepath.Join(dir, "a.log"), filepath.Join(dir, "a.log.1"), filepath.Join(dir, "notes.md")}
+	for _, path := range paths {
+		must(t, os.WriteFile(path, nil, 0o600))
+	}
+	if got, want := afterFlags(paths[:2], paths[:2]), "--after '"+dir+"/*.log*'"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestGivenInput_AfterSelectsExactlyThePaths(t *testing.T) {
 	t.Parallel()
 	dir := savedDemo(t, "logs")

@@ -95,6 +95,19 @@ func TestOwnValues_RouterIDOnlyForOneRouter(t *testing.T) {
 	}
 }
 
+func TestOwnValues_RouterIDBesideControllers(t *testing.T) {
+	t.Parallel()
+	r := diagnoseFiles(t, dialLogs{
+		"er.log": failingLog(routerStartup,
+			inRouter+`"msg":"error while running certchecker","error":"client certificate has expired"`, unwrapped),
+		"ctrl1.log": failingLog(`"msg":"starting ziti-controller","nodeId":"ctrl1"`,
+			`"msg":"connection handler error for [tls:192.0.2.22:38456] (x509: certificate has expired or is not yet `+
+				`valid: current time 2026-04-02T08:01:00Z is after 2026-04-01T11:12:41Z)"`, unwrapped),
+	})
+	d := r.Diagnoses[0]
+	checkText(t, strings.Join(d.Nodes, " ")+stepsText(d.Remediation), "ctrl1.*re-enroll edge-router Xq7fTb2Lw", "")
+}
+
 func TestOwnValues_UnitInTheJournal(t *testing.T) {
 	t.Parallel()
 	short := failingLog(routerStartup, invalidProxy, func(minute int, record string) string {

@@ -178,3 +178,30 @@ func TestPlan_ReasonActsWhereItsErrorArose(t *testing.T) {
 		}
 	}
 }
+
+func TestPlan_UsesWhatIsKnown(t *testing.T) {
+	t.Parallel()
+	const (
+		broker  = "unable to dial amqp server at amqp://mq.example:5672: "
+		backend = "hosted_service[wiki] client[pc]: connect to wiki.example:8080 failed: connection timed out"
+		invalid = "error: The supplied request contains an invalid document or no valid accept content were " +
+			"available, see cause\n"
+	)
+	for _, c := range []struct {
+		args      []string
+		want, not string
+	}{
+		{[]string{"demo"}, "--installation package.*Commands assume the Linux package", "<type>"},
+		{[]string{"explain", backend}, "nc .*wiki.example 8080.*Start wiki.example", ""},
+		{[]string{"explain", broker + "dial tcp 192.0.2.6:5672: connect: connection refused"},
+			"start the broker", "credentials"},
+		{[]string{"explain", broker + "username or password not allowed"}, "credentials.*restart", "another address"},
+		{[]string{"rules", "show", "intercepted-port-not-allowed"}, "cp config.json.*update config", "an identity"},
+		{[]string{"rules", "show", "router-certificate-expired"}, "Expect: an expiry date", "Look for"},
+	} {
+		_, out, _ := runZlog(t, "", c.args...)
+		checkText(t, out, c.want, c.not)
+	}
+	_, out, _ := runZlog(t, invalid)
+	checkText(t, out, "the command still fails", "appears in the log")
+}

@@ -131,9 +131,8 @@ func (tw *termWriter) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
 	tw.stepList("Steps", ruleSteps(set, d.Remedy.Get()))
 	var checks []diagnosis.Step
 	for _, c := range d.Confirm.Get() {
-		checks = append(
-			checks,
-			set.ExpandSteps([]rules.RemediationStep{{Do: "Look for " + c.Expect, Command: c.Command}})...)
+		check := rules.RemediationStep{Do: "Run this check.", Command: c.Command, Expect: c.Expect}
+		checks = append(checks, set.ExpandSteps([]rules.RemediationStep{check})...)
 	}
 	tw.stepList("To confirm", checks)
 	tw.sections(summary.CauseList("Alternative explanations", d.Alternatives.Get(), true))

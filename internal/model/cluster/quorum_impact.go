@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"zlog/internal/base/generic"
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/nodes"
@@ -84,6 +85,9 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 		if what == diagnosis.ImpactStop && len(st.raft.MissingMembers()) == 0 && len(st.raft.set.Nodes) < 2 {
 			return "" // a standalone controller
 		}
+		if what == diagnosis.ImpactStop && st.areDown(members) {
+			return ""
+		}
 		return "No log lists all voters, so check the member list first."
 	}
 	at := slices.IndexFunc(st.voters, func(v voter) bool {
@@ -140,6 +144,15 @@ func (st *quorumState) applyDisruption(what diagnosis.StepImpact, members []stri
 			joinNamesWithVerb(down, "is", "are"), left)
 	}
 	return fmt.Sprintf("This leaves %s, so writes fail until the member is back.", left)
+}
+
+// areDown reports whether the own log of each member shows that it is not running.
+func (st *quorumState) areDown(members []string) bool {
+	now := st.raft.Now()
+	return len(members) > 0 && generic.Every(members, func(name string) bool {
+		member := now.Find(name)
+		return member != nil && member.HasLog && member.State.IsAway()
+	})
 }
 
 // allLoggedOrRemoved reports whether every member is a controller whose log was provided, or was removed by an earlier

@@ -41,6 +41,10 @@ func TestQuorumRisks(t *testing.T) {
 		{"one that is known by its address", three, []diagnosis.Step{{Impact: stop, Member: "b:1"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"the only copy", append([]string{"applied@b 5s index=21 type=Update"}, three...), []diagnosis.Step{{Impact: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
 		{"a member without a log", append([]string{"peer-connected@a 5s peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"No log lists all voters"}},
+		{"no list, but it is down",
+			slices.Concat(three[:2], []string{"peer-connected@a 5s peer=ctrl2", "stopping@b 9s", "working@a 900s"}),
+			[]diagnosis.Step{{Impact: stop, Member: "ctrl2"}, {Impact: stop, Member: "ctrl1"}},
+			[]string{"", "No log lists all voters"}},
 		{"all were stopped before the logs were taken", slices.Concat(three, []string{"stopping@a 95s", "stopping@b 96s", "stopping@c 97s"}), []diagnosis.Step{{Impact: stop, Member: "ctrl2"}}, []string{"Quorum holds with 2 of 3 voters"}},
 		{"all affected nodes", three, []diagnosis.Step{{Impact: stop}}, []string{"Quorum holds with 2 of 3 voters if you do one member at a time"}},
 	} {

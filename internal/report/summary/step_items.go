@@ -53,8 +53,10 @@ func checksVariables(s diagnosis.Step) bool {
 }
 
 func assumesPackage(s diagnosis.Step) bool {
-	isReference := strings.HasPrefix(s.Command, "zlog rules show ") // it has replaced the command
-	return s.AssumesPackage && !isReference
+	if strings.HasPrefix(s.Command, "zlog rules show ") { // a reference may have replaced the command that assumed it
+		return s.AssumesPackage && strings.Contains(s.Command, "--installation package")
+	}
+	return s.AssumesPackage
 }
 
 func entersNamespace(s diagnosis.Step) bool {

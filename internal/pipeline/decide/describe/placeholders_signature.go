@@ -25,7 +25,7 @@ var signaturePlaceholders = fill.Table[signatureContext]{
 		{Name: ".peer-unit", Says: "That peer's systemd unit",
 			Value: signatureContext.peerUnit},
 		{Name: "node.routerId", Says: "The router ID of the only affected node",
-			Value: func(c signatureContext) string { return ownRouterID(c.Linked) }},
+			Value: func(c signatureContext) string { return statedRouterID(ownNode(c.Linked)) }},
 		{Name: "node.datadir", Says: "The data directory of the only affected node",
 			Value: func(c signatureContext) string { return ownDataDir(c.Linked) }},
 		{Name: "node.endpointsFile", Says: "The endpoints file that the only affected node loaded",

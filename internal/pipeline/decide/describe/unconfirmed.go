@@ -46,6 +46,8 @@ func uncertaintyOf(d *diagnosis.Diagnosis, c *finding.Linked) *uncertainty {
 		return &uncertainty{after: " (may have been harmless)"}
 	case c.Unconfirmed && isAboutLifecycle(c): // an exit does not pass, but it can be intended
 		return &uncertainty{after: " (may be part of a restart)", check: "Check whether the process is running now."}
+	case c.Unconfirmed && c.Signature != nil && c.Signature.Program == "cli": // it keeps no log
+		return &uncertainty{after: " (may be temporary)", check: "Check whether the command still fails in this way."}
 	case c.Unconfirmed:
 		return &uncertainty{after: " (may be temporary)", check: "Confirm that the error still appears in the log."}
 	}

@@ -45,9 +45,19 @@ func ownDataDir(c *finding.Linked) string {
 	return ""
 }
 
-func ownRouterID(c *finding.Linked) string {
+// boundRouterID returns the router ID of a diagnosis's {node}, if all other affected nodes are controllers.
+func boundRouterID(c *finding.Linked) string {
+	bound := c.Scope.Value("node", c.Best)
+	mayBeOtherRouter := func(name string) bool { return name != bound && c.Scope.Node(name).Kind != diagnosis.Controller }
+	if bound == "" || slices.ContainsFunc(c.Nodes, mayBeOtherRouter) {
+		return statedRouterID(ownNode(c))
+	}
+	return statedRouterID(c.Scope.History.Node(bound))
+}
+
+func statedRouterID(n *nodes.Node) string {
 	// A repair may re-enroll that router. The lines of a controller that embeds one can be about any router.
-	if n := ownNode(c); n != nil && n.StatesRouterID && !n.HasController {
+	if n != nil && n.StatesRouterID && !n.HasController {
 		return n.RouterID
 	}
 	return ""

@@ -40,7 +40,7 @@ func TestOwnValue(t *testing.T) {
 		c := linked("failed@r1 0", withHistory("up@r1 0"))
 		n := c.Scope.History.Node("r1")
 		n.RouterID, n.StatesRouterID, n.HasController = "abc", true, hasController
-		return ownRouterID(c)
+		return statedRouterID(ownNode(c))
 	}
 	check(t, []row{
 		{"the directory of the only node", dataDir("failed 1"), "/data"},

@@ -27,14 +27,17 @@ func (d *draft) askForBranch() {
 func (d *draft) assumePackageInPointers() {
 	unit := d.set.UnitOf(diagnosis.Controller, "")
 	assumes := func(st diagnosis.Step) bool {
-		return st.AssumesPackage && st.Recipe == nil && strings.Contains(st.Command, unit)
+		return st.AssumesPackage && strings.Contains(st.Command, unit)
 	}
 	if !slices.ContainsFunc(d.Remediation, assumes) {
 		return
 	}
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
-		st.Command = rules.ReplaceZlogArguments(st.Command, "--installation <type>", "--installation package")
+		filled := rules.ReplaceZlogArguments(st.Command, "--installation <type>", "--installation package")
+		if filled != st.Command {
+			st.Command, st.AssumesPackage = filled, true
+		}
 	}
 }
 
