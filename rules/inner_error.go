@@ -110,7 +110,8 @@ func (s *Set) UnknownErrorIn(sig *Signature, e *event.Event) string {
 	if f.Crash || len(sig.Frames) > 0 || !s.isUnknownError(sig, inner) || s.decidingReason(sig, e.Text) != nil {
 		return ""
 	}
-	if s.explainsWholeError(sig, errorText(e)) {
+	whole := LineContext{set: s, Text: errorText(e)}
+	if confirmed, _ := whole.causesOf(sig); len(confirmed) == 1 { // the last words are a detail of that cause
 		return ""
 	}
 	for _, m := range s.Match(e) { // sig may only trace the dial that another rule explains
@@ -119,17 +120,6 @@ func (s *Set) UnknownErrorIn(sig *Signature, e *event.Event) string {
 		}
 	}
 	return inner
-}
-
-// explainsWholeError reports whether sig accounts for an error whatever its last words are: only its bug produces the
-// message, or the error confirms one of its causes.
-func (s *Set) explainsWholeError(sig *Signature, failure string) bool {
-	if sig.Bug != nil {
-		return sig.Bug.IsConclusive()
-	}
-	alone := LineContext{set: s, Text: failure}
-	confirmed, _ := alone.causesOf(sig)
-	return len(confirmed) == 1
 }
 
 // isUnknownError reports whether an error is in words that neither sig nor any reason has.

@@ -33,7 +33,7 @@ func changesAround(c *finding.Linked, d *diagnosis.Diagnosis) []diagnosis.Turn {
 	}
 	triggers := []*event.Match{cmp.Or(inc.Fault, &finding.Fault{}).Trigger}
 	// An edit is not quoted, and a known cause takes its place in the summary.
-	if t := relatedChange(c); t != nil && (!t.IsEdit || strings.Contains(d.Summary, t.Description[1:])) {
+	if t := relatedChange(c); t != nil && (!t.IsEdit || strings.Contains(d.Summary+d.Aside, t.Description[1:])) {
 		triggers = append(triggers, t.Line)
 	}
 	all = slices.DeleteFunc(all, func(t diagnosis.Turn) bool {

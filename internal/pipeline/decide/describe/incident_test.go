@@ -243,13 +243,21 @@ func TestFindings_Occurrences(t *testing.T) {
 }
 
 func TestFindings_CommonFactorOfDials(t *testing.T) {
-	summary := func(options ...option) any {
+	failing := func(options ...option) *finding.Linked {
 		c := linked("failed 0", options...)
 		c.Incident.Services = entities("s1")
 		c.Scope.Dials = traceDials("dial@t1 1 9 1 at=client went=failed why=host~nobody-hosts service=s1; dial@t2 1.5 9 1 at=client went=ok service=s1")
-		return One(c, nil).Summary
+		return c
+	}
+	summary := func(options ...option) any { return One(failing(options...), nil).Summary }
+	hasAside := func(oneClient bool) bool {
+		d := diagnosis.Diagnosis{Dial: &diagnosis.DialIncident{OneClient: oneClient}}
+		describeShape(&d, failing(incident()))
+		return d.Aside != ""
 	}
 	check(t, []row{
+		{"it follows the cause", hasAside(false), true},
+		{"unless the summary names the only client", hasAside(true), false},
 		{"one client has all failures", summary(incident()), "Meaning. All 9 failed dials came from t1, while 8 other dials succeeded."},
 		{"a known place makes that redundant", summary(fault("gone", "c1")), "Is down."},
 	})

@@ -58,7 +58,8 @@ func quoteError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Nod
 // quoteUnknownError opens the summary with the error inside the last line of a finding, if no rule knows that error.
 // Whichever rule or fault supplied the text, it cannot have accounted for it.
 func quoteUnknownError(d *diagnosis.Diagnosis, c *finding.Linked, nodes []diagnosis.Node) {
-	if d.Role == diagnosis.Consequence || restsOnKnownError(c) {
+	isProvenBug := d.Defect != nil && c.IsConclusiveBug()
+	if d.Role == diagnosis.Consequence || isProvenBug || restsOnKnownError(c) {
 		return
 	}
 	set := c.Scope.Rules
