@@ -11,7 +11,7 @@ import (
 	"zlog/internal/data/diagnosis"
 )
 
-const onlyIfConfirmed = "Do this only if the diagnosis is confirmed."
+const onlyIfConfirmed = "Skip this step unless the diagnosis is confirmed."
 
 func TestUnconfirmed_BlankJoinIsNoSecondCluster(t *testing.T) {
 	t.Parallel()
@@ -80,7 +80,7 @@ func TestUnconfirmed_UsersRule(t *testing.T) {
 	}
 	_, out, errOut := runZlog(t, nameNotUnique, "--rules", name)
 	for _, want := range []string{
-		`The problem may be "The cache is corrupt"`, "unconfirmed", "1. Confirm", "2. Delete it. " + onlyIfConfirmed,
+		`The problem may be "The cache is corrupt"`, "unconfirmed", "1. Confirm", "2. " + onlyIfConfirmed + " Delete it",
 		"zlog rules show site-x",
 	} {
 		if !strings.Contains(out, want) || strings.Contains(out, "rm cache") {
@@ -99,7 +99,7 @@ func TestUnconfirmed_DestructiveRecipeIsOnlyNamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, out, _ := runZlog(t, nameNotUnique, "--verbose", "--rules", name)
-	checkText(t, out, "Move.*only if the diagnosis is confirmed.*zlog rules show recipe-move-data", "mv ctrl-ha")
+	checkText(t, out, "unless the diagnosis is confirmed. Move.*zlog rules show recipe-move-data", "mv ctrl-ha")
 }
 
 func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
@@ -123,11 +123,11 @@ func checkUnconfirmed(t *testing.T, d *diagnosis.Diagnosis) {
 // An unconfirmed finding sends the reader to its rule for the commands, so the rule must show their warning too.
 func TestUnconfirmed_RuleShowsWarningOfRecipe(t *testing.T) {
 	t.Parallel()
-	const rule = `signatures: [{id: duplicate-name, steps: [{recipe: recipe-move-data, warning: call Anna first.}]}]`
+	const rule = `signatures: [{id: duplicate-name, steps: [{recipe: recipe-move-data, warning: call the owner first.}]}]`
 	name := filepath.Join(t.TempDir(), "site.yaml")
 	if err := os.WriteFile(name, []byte(rule), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	_, out, _ := runZlog(t, "", "rules", "show", "duplicate-name", "--rules", name)
-	checkText(t, out, "Anna", "")
+	checkText(t, out, "the owner first", "")
 }

@@ -209,7 +209,7 @@ signatures:
         for: not no-identity or signer-not-allowed or key-unknown
       - case: the signer's settings are wrong
         recipe: recipe-correct-signer
-        with: {signer: '{extJwtSignerId}'}
+        with: {signer: '{.signer,extJwtSignerId}'}
 
   - id: idp-login-identity-unknown
     title: 'Authentication failed: no matching identity'

@@ -208,8 +208,8 @@ diagnoses:
       - repair: Correct the DNS entry or the firewall rule that differs for {dial.host|the hosting tunneler}.
         for: others-succeed
       - repair: >-
-          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, correct
-          the address in the service's host config (`zlog rules show recipe-correct-backend-address`).
+          Start the server at {dial.server|the service's backend address} if it is not running. If it has moved, edit
+          the host config: `zlog rules show recipe-correct-backend-address`.
         for: not others-succeed
       - confirm: Confirm that the server accepts connections.
         command: '@test-port {backend-host,dial.server.host|the server} {backend-port,dial.server.port|the port}'

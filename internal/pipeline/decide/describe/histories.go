@@ -27,14 +27,11 @@ func describeSides(c *finding.Linked, keep string) string {
 		sentences = append(sentences, fmt.Sprintf("To keep %s's data, %s must be reset.", keep, listNames(foreign)))
 	}
 	sides := slices.Concat([]string{keep}, foreign)
+	sentences = append(sentences, compareHistories(c, sides))
 	removed := generic.Filter(foreign, func(name string) bool {
 		removal := h.Removal(name)
 		return removal != nil && removal.At.After(c.From.Time)
 	})
-	// Whoever removed the other side has chosen already, and needs the comparison only if it speaks against the choice.
-	if longest, comparison := compareHistories(c, sides); longest != keep || len(removed) < len(foreign) {
-		sentences = append(sentences, comparison)
-	}
 	if len(removed) > 0 {
 		sentences = append(sentences, fmt.Sprintf("Removing %s did not repair %s data.",
 			listNames(removed), textutil.Plural(len(removed), "its", "their")))
@@ -54,26 +51,26 @@ func describeSides(c *finding.Linked, keep string) string {
 
 // compareHistories says which of some controllers had the longest Raft history when c began. It returns "" if the logs
 // do not show that, or a single entry has imported a whole database.
-func compareHistories(c *finding.Linked, names []string) (longest, sentence string) {
+func compareHistories(c *finding.Linked, names []string) string {
 	h := c.Scope.History
 	indexes := map[string]int{}
 	for _, name := range names {
 		index, known := h.Controller(name).LastIndex(c.From.Add(-time.Millisecond))
 		if !known || h.HasImported(name) {
-			return "", ""
+			return ""
 		}
 		indexes[name] = int(index)
 	}
 	names = slices.Clone(names)
 	slices.SortStableFunc(names, func(a, b string) int { return indexes[b] - indexes[a] })
 	if len(names) < 2 || indexes[names[0]] == indexes[names[1]] {
-		return "", ""
+		return ""
 	}
 	var others []string
 	for _, name := range names[1:] {
 		others = append(others, textutil.Thousands(indexes[name])+" on "+name)
 	}
-	return names[0], fmt.Sprintf("%s had %s writes of its own (Raft index %s, against %s).",
+	return fmt.Sprintf("%s had %s writes of its own (Raft index %s, against %s).",
 		names[0], textutil.Plural(len(others), "more", "the most"),
 		textutil.Thousands(indexes[names[0]]), textutil.And(others))
 }

@@ -9,7 +9,10 @@ import (
 	"zlog/rules"
 )
 
-const showCommand = "zlog rules show "
+const (
+	showCommand     = "zlog rules show "
+	onlyIfConfirmed = "Skip this step unless the diagnosis is confirmed."
+)
 
 // putConfirmationFirst makes the plan of an unconfirmed, current incident begin with a step that confirms it.
 func (d *draft) putConfirmationFirst() {
@@ -47,7 +50,11 @@ func (d *draft) deferDestructiveSteps() {
 		if !isDestructive(*st) && !refersToRisk {
 			continue
 		}
-		st.Do = textutil.AppendSentence(st.Do, "Do this only if the diagnosis is confirmed.")
+		if st.Case == "" && st.Location() == "" {
+			st.Do = onlyIfConfirmed + " " + st.Do
+		} else { // the case or the host opens the first sentence
+			st.Do = textutil.AppendSentence(st.Do, onlyIfConfirmed)
+		}
 		if st.Command != "" && !st.ReadOnly && !isReference {
 			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
 			st.Command, st.Write, st.Expect = showCommand+d.sourceOfRepair(), "", ""
