@@ -23,7 +23,7 @@ func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 			[]string{"index out of range [5] with length 5", "(*edgeClientConn).sortListeners", "message and the function sortListeners"}},
 		"a request to a controller": {"[ 812.604]   ERROR github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func2.1: panic caught by server handler: runtime error: integer divide by zero\n" +
 			"goroutine 158 [running]:\n" + caught + "github.com/openziti/ziti/controller/model.(*PostureManager).rateDevices(...)\n\tgithub.com/openziti/ziti/controller/model/posture.go:90\n",
-			[]string{"integer divide by zero", "(*PostureManager).rateDevices", "for rateDevices"}},
+			[]string{"integer divide by zero", "(*PostureManager).rateDevices", "for `rateDevices`"}},
 		"a change in the database's library": {"panic: runtime error: invalid memory address or nil pointer dereference\n\ngoroutine 7 [running]:\n" +
 			"github.com/openziti/ziti/controller/model.(*PostureManager).rateDevices(0x0)\n\tgithub.com/openziti/ziti/controller/model/posture.go:90\n" +
 			"go.etcd.io/bbolt.(*DB).Update(0x18?, 0xc000bf9fe0)\n\tgo.etcd.io/bbolt@v1.3.6/db.go:741 +0x82\n",

@@ -1,7 +1,7 @@
 package status
 
 import (
-	"net"
+	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -107,8 +107,8 @@ func isHostOfPeer(hostname string, span *health.Span) bool {
 	if span.Kind == diagnosis.RaftPeer {
 		address = span.Match.Capture(capture.Address)
 	}
-	host, _, err := net.SplitHostPort(strings.TrimPrefix(address, "tls:"))
-	if err == nil && host != hostname {
+	host, _, hasPort := strings.Cut(strings.TrimPrefix(address, "tls:"), ":")
+	if hasPort && host != hostname {
 		return false
 	}
 	return isNamedAfter(hostname, span.Peer)
@@ -117,6 +117,9 @@ func isHostOfPeer(hostname string, span *health.Span) bool {
 // isNamedAfter reports whether the first label of a hostname is the name of a node, as in ctrl1.example.com.
 func isNamedAfter(hostname, node string) bool {
 	host, _, _ := strings.Cut(hostname, ":")
+	if _, err := netip.ParseAddr(host); err == nil {
+		return false
+	}
 	label, _, isQualified := strings.Cut(host, ".")
-	return isQualified && label == node && net.ParseIP(host) == nil
+	return isQualified && label == node
 }
