@@ -47,7 +47,11 @@ func TestPackCommands_AdaptToInstallation(t *testing.T) {
 		{"windows", "sudo systemctl restart ziti-edge-tunnel && sleep 5; zlog", "Restart-Service ziti; if ($?) { sleep 5 }; zlog"},
 		{"windows", `: "${MY_T:?t}" && zrok disable && zrok enable "${MY_T}"`, "zrok disable; if ($?) { zrok enable <t> }"},
 		{"windows", `ziti edge update x -a @web -b '#''a b' -c '@'"${MY_T:?}"`, "ziti edge update x -a '@web' -b '#a b' -c '@<t>'"},
-		{"windows", `ziti edge list x 'name="'"${MY_T:?}"'"'`, `ziti edge list x 'name="<t>"'`},
+		{"windows", `ziti edge list x 'name="'"${MY_T:?}"'"'`, ""}, // PowerShell 5.1 would remove the quotes
+		{"windows", `ziti edge update identity x -x ''`, ""},
+		{"windows", `docker inspect x | @search-pattern '"User"'`, `docker inspect x | Select-String '"User"'`},
+		{"windows", `ziti edge update x -a @"Al's PC" 'a b':/c`, `ziti edge update x -a "@Al's PC" 'a b:/c'`},
+		{"windows", `ziti edge update x "a'b"'c!'`, ""},
 		{"windows", `zrok config set apiEndpoint https://"${MY_T:?}"`, ""}, // it would run with the blank
 		{"macos", "getent hosts db.example", "dscacheutil -q host -a name db.example"},
 		{"macos", "sudo systemctl restart ziti-edge-tunnel", ""},
@@ -68,6 +72,7 @@ func TestPackCommands_WindowsFallsBackToGitBash(t *testing.T) {
 	for script, want := range map[string]string{
 		"@inspect-certificate er1 443": `^In Git Bash, look\. \$ openssl s_client .* a result`,
 		"sudo ls -l {file}":            `^In Git Bash, look\. \$ ls -l `,
+		`ziti edge list cas 'id="a"'`:  `^In Git Bash, look\. \$ ziti edge list cas 'id="a"'`,
 		"sudo ls -l /opt/openziti":     `^Look\. \$\s+!\s*$`,
 	} {
 		written := []rules.RemediationStep{{Do: "Look.", Command: script, Expect: "a result"}}

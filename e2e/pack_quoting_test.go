@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -41,6 +42,31 @@ func powerShellCode(command string) (code string, complete bool) {
 	return code, closers == ""
 }
 
+var (
+	powerShellBlock = regexp.MustCompile(`(?s); if \(\$\?\) \{\n(.*?) \}`)
+	callOperator    = regexp.MustCompile(`(?m)(^ *|; )& "`)
+	commandBlank    = regexp.MustCompile(`<([a-z][a-z\d-]*)>`)
+)
+
+// withPOSIXSyntax replaces the chains, call operators and blanks of a command for Windows, so that a POSIX shell runs
+// every link with its arguments as they were quoted.
+func withPOSIXSyntax(command string) string {
+	for powerShellBlock.MatchString(command) {
+		command = powerShellBlock.ReplaceAllString(command, " &&\n$1")
+	}
+	return commandBlank.ReplaceAllString(callOperator.ReplaceAllString(command, `$1"`), "$1")
+}
+
+func TestWithPOSIXSyntax_RunsEveryLink(t *testing.T) {
+	t.Parallel()
+	windows, _ := builtInPack(t).InstallationDetector().ByID("windows")
+	command, _ := windows.Command(`a 'x;y' && & "b" <name> && c; d && e`, "")
+	got := shellCalls(t, withPOSIXSyntax(command), allSet)
+	if want := [][]string{{"a", "x;y"}, {"b", "name"}, {"c"}, {"d"}, {"e"}}; !slices.EqualFunc(got, want, slices.Equal) {
+		t.Errorf("%s calls %q, want %q", command, got, want)
+	}
+}
+
 // checkInert checks that neither kind of shell interprets a hostile value in a command. The ziti CLI and kubectl are
 // run from PowerShell too, so this holds for every installation.
 func checkInert(t *testing.T, command, hostile string) {
@@ -48,10 +74,7 @@ func checkInert(t *testing.T, command, hostile string) {
 	if code, complete := powerShellCode(command); strings.Contains(code, payload) || !complete {
 		t.Errorf("PowerShell interprets %q in %s", hostile, command)
 	}
-	if strings.HasPrefix(command, "& ") || matchesPattern(`<[a-z-]+>`, command) { // only PowerShell's syntax
-		return
-	}
-	for _, call := range shellCalls(t, command, allSet) {
+	for _, call := range shellCalls(t, withPOSIXSyntax(command), allSet) {
 		isAltered := func(arg string) bool {
 			return strings.Contains(arg, payload) && (!strings.Contains(arg, hostile) || arg == hostile && arg[0] == '-')
 		}
@@ -112,13 +135,13 @@ func TestPackCommands_KeepHostileValuesInert(t *testing.T) {
 	}
 }
 
-// PowerShell would expand "${NAME:?}" to nothing and run the command.
-func TestPackCommands_HaveNoPOSIXVariablesOnWindows(t *testing.T) {
+// PowerShell would expand "${NAME:?}" to nothing and run the command. After a backslash, it would run half of it.
+func TestPackCommands_HaveNoPOSIXSyntaxOnWindows(t *testing.T) {
 	t.Parallel()
 	pack := builtInPack(t)
 	windows, _ := pack.InstallationDetector().ByID("windows")
 	for _, c := range packCommands(t, pack, noneSet) {
-		if got, _ := windows.Command(c.step.Script, ""); strings.Contains(got, "${") {
+		if got, _ := windows.Command(c.step.Script, ""); matchesPattern(`\$\{|\\\n|&&`, got) {
 			t.Errorf("%s: %s", c.ruleID, got)
 		}
 	}

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"slices"
 	"strings"
 
 	"zlog/internal/base/textutil"
@@ -52,16 +53,23 @@ func (i DetectedInstallation) canRun(call, script string) bool {
 
 var (
 	rejectedBlank = textutil.LazyRegexp(`^(?:@|'@')?<`)
-	// role matches a word such as @web or '#'web. PowerShell reads the first as a variable, and the second as two words.
-	role = textutil.LazyRegexp(`^(?:(@)|'([@#])')(?:'([^']*)'|([^'"]+))$`)
+	// PowerShell reads @web as a variable, and '#'web as two words.
+	misreadWord = textutil.LazyRegexp(`^(?:@|'[^']*'.|"[^"$]*".)`)
+	quotedPart  = textutil.LazyRegexp(`'([^']*)'|"([^"]*)"`)
+	cmdlet      = textutil.LazyRegexp(`^[A-Z][a-z]+-[A-Z]`)
 )
 
-// inPowerShell translates a command for Windows PowerShell 5.1, which has no && and expands ${NAME:?} to nothing.
+// inPowerShell translates a command for Windows PowerShell 5.1, which has no && and expands ${NAME:?} to nothing. It
+// returns "" if there is no translation.
 func inPowerShell(command string) string {
 	var b strings.Builder
 	open := 0 // blocks
 	for call, separator := range fill.SimpleCommands(withoutVariables(command)) {
-		b.WriteString(quoteRoles(call))
+		translated, ok := callInPowerShell(call)
+		if !ok {
+			return ""
+		}
+		b.WriteString(translated)
 		switch before, after, isAnd := strings.Cut(separator, "&&"); {
 		case isAnd: // after may have the call operator
 			b.WriteString("; if ($?) {\n  " + strings.TrimLeft(after, " \n"))
@@ -76,12 +84,19 @@ func inPowerShell(command string) string {
 	return b.String()
 }
 
-func quoteRoles(call string) string {
-	var b strings.Builder
-	for _, word := range fill.ShellWords(call) {
-		space, rest, _ := strings.Cut(call, word)
-		b.WriteString(space + role().ReplaceAllString(word, "'$1$2$3$4'"))
-		call = rest
+// callInPowerShell writes a simple command on one line, and reports whether its arguments will arrive unchanged.
+func callInPowerShell(call string) (string, bool) {
+	words := fill.ShellWords(strings.ReplaceAll(call, "\\\n", ""))
+	for i, word := range words {
+		argument := quotedPart().ReplaceAllString(word, "$1$2")
+		// Before 7.3, a program gets neither empty arguments nor double quotes, and no escape suits all versions.
+		isLost := argument == "" || strings.Contains(argument, `"`)
+		if isLost && !cmdlet().MatchString(call) {
+			return "", false
+		}
+		if misreadWord().MatchString(word) {
+			words[i] = fill.ShellQuote(argument)
+		}
 	}
-	return b.String()
+	return strings.Join(words, " "), !slices.Contains(words, "")
 }
