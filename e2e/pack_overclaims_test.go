@@ -169,7 +169,8 @@ func TestKnownBug_NeedsEvidence(t *testing.T) {
 func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	linux := regexp.MustCompile(`(?m)(?:^|[;|] *)(?:sudo|systemctl|journalctl|grep|ls|ss|ip|chmod|chown|resolvectl) `)
+	linux := regexp.MustCompile(`(?m)(?:^|[;|] *)(?:sudo|systemctl|journalctl|grep|ss|ip|chmod|chown|resolvectl) `)
+	needsBash := regexp.MustCompile(`(?m)(?:^|[;|] *)ls `)
 	clue := cLine("07:00:00", "INFO", `loading identity: c:\windows\system32\config\anna.json`)
 	for _, sig := range testscope.Sample(t, builtInPack(t).Signatures, 400) {
 		if !slices.Contains([]string{"sdk-c", "edge-tunnel", "desktop-win"}, sig.Program) || len(sig.Texts) == 0 {
@@ -179,7 +180,8 @@ func TestSteps_WindowsGetsNoLinuxCommand(t *testing.T) {
 		for _, d := range diagnoseJSON(t, strings.ReplaceAll(log, "ziti-sdk:", "ziti-edge-tunnel:")).Diagnoses {
 			for _, st := range d.Remediation {
 				elsewhere := matchesPattern(`controller|router|hosting|backend|peer|server`, st.Machine)
-				if linux.MatchString(st.Command) && !elsewhere {
+				lacksBash := needsBash.MatchString(st.Command) && !strings.Contains(st.Machine, "in Git Bash")
+				if (linux.MatchString(st.Command) || lacksBash) && !elsewhere {
 					t.Errorf("%s: on %q: %s", d.ID, st.Machine, st.Command)
 				}
 			}
