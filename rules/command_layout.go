@@ -61,7 +61,7 @@ func withoutNeedlessCheck(command string) string {
 }
 
 // expandedFirst returns the start of a command that the shell expands before it runs anything. That ends at a
-// substitution, and a pipeline has none, since its other stages run regardless.
+// substitution or a redirection, which a child process expands. A pipeline has none: its other stages run regardless.
 func expandedFirst(command string) string {
 	var call, separator string
 	for call, separator = range fill.SimpleCommands(command) {
@@ -70,7 +70,7 @@ func expandedFirst(command string) string {
 	if separator != "" && !strings.Contains(separator, "&&") {
 		return ""
 	}
-	return call[:strings.IndexAny(call+"(", "(`")]
+	return call[:strings.IndexAny(call+"(", "(`<>")]
 }
 
 // continuedLine matches a line break after which the shell reads on.

@@ -21,6 +21,7 @@ func TestLayOutCommand(t *testing.T) {
 		{"others do", `: "${A:?a}" "${B:?b}" && rm "${B}" && zlog "${A}"`, `rm "${B:?b}" && zlog <a>`},
 		{"the first call is the guard", `: "${A:?a}" && a "${A}" $(b) && c "${A}"`, `a "${A:?a}" $(b) && c "${A}"`},
 		{"not in a pipeline", `: "${A:?a}" && a "${A}" | b`, `: "${A:?a}" &&` + "\n" + `a "${A}" | b`},
+		{"nor in a redirection", `: "${A:?a}" && a > "${A}"; b`, `: "${A:?a}" &&` + "\n" + `a > "${A}"; b`},
 		{"nor in a substitution", `: "${A:?a}" && a $(b "${A}")`, `: "${A:?a}" &&` + "\n" + `a $(b "${A}")`},
 	} {
 		got := LayOutCommand(lengthen(c.command))
