@@ -26,9 +26,9 @@ func (d *draft) takeBugFix() {
 		}
 		d.Remediation = []diagnosis.Step{{Do: do}}
 	case bug != nil:
-		d.Remediation = withUpgrade(d.Remediation, bug, version)
+		d.Remediation = d.withUpgrade(d.Remediation, bug, version)
 	case confirmed != nil:
-		fix := withUpgrade(stepsOrRemedy(confirmed.Steps, confirmed.Remedy), confirmed.Signature.Bug, version)
+		fix := d.withUpgrade(stepsOrRemedy(confirmed.Steps, confirmed.Remedy), confirmed.Signature.Bug, version)
 		d.Remediation = rules.HandOver(d.Remediation, fix)
 	}
 }
@@ -41,7 +41,7 @@ func (d *draft) repairsConclusiveBug() bool {
 // upgradeForConclusiveBug adds the upgrade for a bug that the lines prove, whichever rule owns the plan.
 func (d *draft) upgradeForConclusiveBug() {
 	if c := d.Finding; c.Kind == finding.Signature && c.IsConclusiveBug() {
-		d.Remediation = withUpgrade(d.Remediation, c.Signature.Bug, c.Scope.Node(c.LastLine().Node).Version)
+		d.Remediation = d.withUpgrade(d.Remediation, c.Signature.Bug, c.Scope.Node(c.LastLine().Node).Version)
 	}
 }
 
@@ -83,12 +83,16 @@ func (d *draft) postponeStart() {
 }
 
 // withUpgrade adds the upgrade that fixes a bug, unless a step names that version already.
-func withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagnosis.Step {
+func (d *draft) withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagnosis.Step {
 	fix := bug.NearestFix(version)
 	if fix == "" || bug.IsAbsentFrom(version) {
 		return steps
 	}
-	if slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }) {
+	namesFix := func(st diagnosis.Step) bool {
+		willBeDropped := d.Past() && st.Purpose == diagnosis.ToRepair
+		return !willBeDropped && strings.Contains(st.Do, fix)
+	}
+	if slices.ContainsFunc(steps, namesFix) {
 		return steps
 	}
 	if version == "" && len(bug.Fixed) > 1 {

@@ -134,3 +134,14 @@ func TestOrderForOngoing_PreventionAfterStart(t *testing.T) {
 		{"a crash would recur", ordered("failed 0", steps, crashed), "Restore. Prevent. Confirm."},
 	})
 }
+
+func TestSelectForResolved_KeepsTheFixOfABug(t *testing.T) {
+	upgrade := having(step{Do: "Install 1.2.0.", Purpose: diagnosis.ToRepair})
+	selected := after((*draft).selectForResolved)
+	const log = "bug 0 version=v1.1.0"
+	check(t, []row{
+		{"the repair names it", selected(log, isBug, upgrade, (*draft).takeBugFix), "Install 1.2.0."},
+		{"the repair is dropped", selected(log, isBug, isResolved, upgrade, (*draft).takeBugFix),
+			"Upgrade to 1.2.0 or a later patch release."},
+	})
+}
