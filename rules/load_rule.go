@@ -78,6 +78,9 @@ func (l *fileLoader) addSignature(id string, n *yaml.Node) {
 		if mappingValue(n, "meaning") != nil {
 			sig.ResolvedMeaning = "" // it would hide the user's meaning once the problem is over
 		}
+		if mappingValue(n, "title") != nil && sig.Headline == "" {
+			sig.ResolvedHeadline = "" // it retells the former title
+		}
 		isOverride := len(sig.files) > 0
 		if mappingValue(n, "samples") != nil {
 			sig.staleNoMatch = false
@@ -121,13 +124,26 @@ func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
 	}
 	dg := copyOf(l.set.diagByID[id])
 	inherited := dg.Remedy.Get()
-	if mappingValue(n, "summary") != nil || mappingValue(n, "cause") != nil {
-		dg.ResolvedSummary = "" // it would hide the user's text once the problem is over
-	}
+	dg.dropResolvedTexts(n)
 	l.d.read(n, dg)
 	dg.inheritLaterSteps(inherited, n)
 	dg.files = append(slices.Clip(dg.files), l.file.Name)
 	l.set.diagByID[id] = dg
+}
+
+// dropResolvedTexts removes the inherited texts that would hide those of the override n once the problem is over.
+func (dg *Diagnosis) dropResolvedTexts(n *yaml.Node) {
+	sets := func(key string) bool { return mappingValue(n, key) != nil }
+	if sets("title") && dg.Headline == "" {
+		dg.ResolvedHeadline = ""
+	}
+	if !sets("summary") && !sets("cause") && !sets("alternatives") {
+		return
+	}
+	dg.ResolvedSummary, dg.When = "", slices.Clone(dg.When)
+	for i := range dg.When {
+		dg.When[i].ResolvedSummary = ""
+	}
 }
 
 func (l *fileLoader) addRecipe(id string, n *yaml.Node) {

@@ -55,3 +55,25 @@ func TestLoad_OverriddenMeaningAlsoAppliesOnceResolved(t *testing.T) {
 		}
 	}
 }
+
+func TestLoad_ResolvedTextsHideNoOverride(t *testing.T) {
+	const retold = `
+signatures: [{id: peer-lost, resolved-headline: S}]
+diagnoses:
+  - {id: mesh-lost, resolved-headline: H, resolved-summary: D,
+     when: [{confidence: likely, resolved-summary: V, steps: [{see: peer-lost, on: node, as: lost}]}]}`
+	for override, want := range map[string]string{
+		"diagnoses: [{id: mesh-lost, severity: info}]":                           "SHDV",
+		"signatures: [{id: peer-lost, title: Ours}]":                             "HDV",
+		"diagnoses: [{id: mesh-lost, title: Ours}]":                              "SDV",
+		"diagnoses: [{id: mesh-lost, cause: Ours.}]":                             "SH",
+		"diagnoses: [{id: mesh-lost, alternatives: [{cause: Ours, check: it}]}]": "SH",
+	} {
+		set := loadWithBase(t, retold, override)
+		sig, dg := set.Signature("peer-lost"), set.Diagnosis("mesh-lost")
+		got := sig.ResolvedHeadline + dg.ResolvedHeadline + dg.ResolvedSummary + dg.When[0].ResolvedSummary
+		if got != want {
+			t.Errorf("%s: got %q, want %q", override, got, want)
+		}
+	}
+}
