@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/dialreason"
+	"zlog/internal/model/connection"
 	"zlog/internal/model/health"
 )
 
@@ -62,6 +64,17 @@ func (o *observation) findAbort(aborts []*observation) *observation {
 		}
 	}
 	return nil
+}
+
+// markFinalAborts marks the aborts in l at which the client had lost all its edge routers. No response can reach their
+// dials, so the client's other failures are about other dials.
+func (n *Network) markFinalAborts(l *processLog) {
+	isUp := func(s *health.Span) bool { return s.State == connection.Up }
+	for _, o := range l.aborts() {
+		justBefore := o.firstTime().Add(-1) // a reconnect may have the same timestamp
+		routers := n.around.Connections[l.node.Name].At(justBefore).OfKind(diagnosis.EdgeRouter)
+		o.isFinalAbort = len(routers) > 0 && !slices.ContainsFunc(routers, isUp)
+	}
 }
 
 // blameBackend turns each abort in l into a failure at the backend server, if its host was waiting for that server.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
 	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 )
@@ -83,6 +84,21 @@ func TestRecovery_ManySuccessesEndIntermittentAborts(t *testing.T) {
 		}
 		if got := !n.Recovery(e).IsZero(); got != want {
 			t.Errorf("the logs end after %ds: recovered: %v, want %v", end, got, want)
+		}
+	}
+}
+
+func TestTally_AbortWithoutRouterIsItsOwnDial(t *testing.T) {
+	router := func(n int, name, state string) *event.Match {
+		return newMatch("anna", n+1, second(n), effect.DialName,
+			capture.ConnectionType+" edge-router", capture.Remote+" "+name, capture.State+" "+state)
+	}
+	for state, want := range map[string]int{"down": 3, "up": 2} {
+		n := withAnna(300, router(1, "er1", "up"), router(2, "er2", "up"),
+			router(3, "er1", "down"), router(4, "er2", state), abortedAt(50, 1), abortedAt(60, 2), router(60, "er1", "up"),
+			failedDial("anna", 101, second(100), "client", "host nobody-hosts", "service wiki"))
+		if got := n.Tally("", second(0), second(300)).Failed; got != want {
+			t.Errorf("the other router is %s: %d dials failed, want %d", state, got, want)
 		}
 	}
 }

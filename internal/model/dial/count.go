@@ -20,6 +20,14 @@ func (o *observation) vantagePoint() string {
 	return o.loggedBy
 }
 
+// countedAt yields the positions of the vantage points that count o. A final abort adds to the client's other failures.
+func (o *observation) countedAt(yield func(int) bool) {
+	i := slices.Index(vantagePoints[:], o.vantagePoint())
+	if i >= 0 && yield(i) && o.isFinalAbort {
+		yield(slices.Index(vantagePoints[:], "client"))
+	}
+}
+
 // A dialCount adds up dials that several nodes may have logged.
 type dialCount struct {
 	seen     [len(vantagePoints)]int
@@ -28,7 +36,7 @@ type dialCount struct {
 
 // add counts some of the dials of o.
 func (c *dialCount) add(o *observation, dials int) {
-	if i := slices.Index(vantagePoints[:], o.vantagePoint()); i >= 0 {
+	for i := range o.countedAt {
 		c.seen[i] += dials
 	}
 	if o.isArrival() {

@@ -25,14 +25,15 @@ type observation struct {
 	match     *event.Match // nil for a success
 	clientKey string       // the client's canonical name across all logs; see identifyClients
 
-	folded      bool            // the observation stands for several lines; see folder
-	superseded  bool            // the dial ended differently, or may have; see markSuperseded
-	isAborted   bool            // the client gave up on this arrival
-	hasTimedOut bool            // the host logged a timeout for this arrival
-	canFold     bool            // the line is neither recent nor quotable
-	repeats     []time.Duration // from the first dial to each later one
-	dials       int             // how many dials the observation stands for
-	span        time.Duration   // from the first dial to the last
+	folded       bool            // the observation stands for several lines; see folder
+	superseded   bool            // the dial ended differently, or may have; see markSuperseded
+	isAborted    bool            // the client gave up on this arrival
+	isFinalAbort bool            // no response can follow this abort; see markFinalAborts
+	hasTimedOut  bool            // the host logged a timeout for this arrival
+	canFold      bool            // the line is neither recent nor quotable
+	repeats      []time.Duration // from the first dial to each later one
+	dials        int             // how many dials the observation stands for
+	span         time.Duration   // from the first dial to the last
 }
 
 // A kind holds what the observations share whose lines differ only in their time and their circuit.

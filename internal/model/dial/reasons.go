@@ -53,7 +53,7 @@ type subtotal struct {
 func newRunningCount(failures []*observation) (c runningCount) {
 	seen := sightings{}
 	for _, o := range failures {
-		if i := slices.Index(vantagePoints[:], o.vantagePoint()); i >= 0 {
+		for i := range o.countedAt {
 			o.eachDial(seen, func(at time.Time, count int) { c[i] = append(c[i], subtotal{at, count}) })
 		}
 	}
