@@ -127,6 +127,24 @@ func (c Clock) daysOrTime(d *diagnosis.Diagnosis) string {
 	return first + "–" + last
 }
 
+var hourAndMinute = regexp.MustCompile(`\b\d\d:\d\d\b`)
+
+// ownStart says since when d has been going on. It returns "" if d recurs, has a time in its title, or began together
+// with lead.
+func (c Clock) ownStart(d, lead *diagnosis.Diagnosis) string {
+	if len(d.Occurrences) > 1 || hourAndMinute.MatchString(d.TitleOfAll()) {
+		return ""
+	}
+	start := startOf(d)
+	if !HasDate(start) || start.Sub(startOf(lead).Time).Abs() <= leadUp {
+		return ""
+	}
+	if d.FromAtLeast {
+		return "since at least " + c.At(start)
+	}
+	return "since " + c.At(start)
+}
+
 // maxListedOccurrences is how many occurrences of a finding are listed below its row.
 const maxListedOccurrences = 6
 

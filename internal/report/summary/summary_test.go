@@ -2,6 +2,7 @@ package summary
 
 import (
 	"testing"
+	"time"
 
 	"zlog/internal/data/diagnosis"
 )
@@ -53,6 +54,22 @@ func TestTitle_LabelsResolvedFindingOnce(t *testing.T) {
 	} {
 		d.Status = diagnosis.Resolved
 		if got := Title(&d); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestListFindings_DatesConcurrentFault(t *testing.T) {
+	since := func(minute int) *diagnosis.Diagnosis {
+		d := &diagnosis.Diagnosis{Title: "Dials fail", Count: 9}
+		d.Status, d.From.Time = diagnosis.Ongoing, time.Date(2026, 6, 1, 10, minute, 0, 0, time.UTC)
+		d.First, d.Last.Time = d.From, d.From.Add(time.Hour)
+		return d
+	}
+	for minute, want := range map[int]string{0: "Dials fail", 3: "Dials fail, since 10:03:00"} {
+		var a Answer
+		a.listFindings(&diagnosis.Result{}, []*diagnosis.Diagnosis{since(0), since(minute)})
+		if got := a.Rows[1].Title; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
