@@ -12,12 +12,16 @@ recipes:
         if: {known: cluster}
       - confirm: Confirm the fix by running zlog on the changed files. The finding then disappears.
         if: {known: files}
-      - confirm: Confirm that the command now succeeds, with any correction from above.
+      - confirm: Confirm that the command now succeeds.
         if: {known: by-command}
+      - repair: If the process is still down, start it.
+        command: '@start {unit}'
+        run-on: the affected host
+        if: {known: by-status, unknown: started}
       - confirm: Confirm after a few minutes that the process has stayed up.
         command: '@status {unit}'
         run-on: the affected host
-        expect: it is running, and has not restarted since the repair.
+        expect: it is running, and has not restarted in those minutes.
         if: {known: by-status}
       - confirm: Confirm that {all-from} can connect to {to}.
         command: ziti fabric list routers 'limit none'

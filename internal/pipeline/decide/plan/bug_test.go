@@ -36,7 +36,6 @@ func TestStartAfterBug(t *testing.T) {
 	started := after((*draft).startAfterBug)
 	const log = "bug 1; started 0 id=c1"
 	start := step{Do: "Start.", Purpose: diagnosis.ToRestore, StartsStopped: true}
-	loops := func(d *draft) { d.nodes[0].CrashLoop = &diagnosis.CrashLoop{} }
 	check(t, []row{
 		{"the steps only prevent the next crash", started(log, isBug, crashed, having(prevent)), "Start ziti-controller. Prevent."},
 		{"they repair it", started(log, isBug, crashed, having(repair)), "Repair."},

@@ -68,6 +68,9 @@ func (d *draft) confirmation() []diagnosis.Step {
 		values["from"], values["to"] = diagnosis.Mention(d.nodes, id.Connections[0].From), id.Connections[0].To
 		values["all-from"] = listNames(d.dialersOfFirst(id.Connections))
 	}
+	if !d.leavesProcessDown() {
+		values["started"] = "yes"
+	}
 	for _, proof := range proofs {
 		if proof.applies(d) {
 			values[proof.name] = "yes"

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"regexp"
 	"slices"
 
 	"zlog/internal/data/diagnosis"
@@ -26,6 +27,15 @@ func (d *draft) wouldExitAgain() bool {
 		return rules.Layer(d.Layer) == rules.ProcessLayer && d.hasNode(d.neverRan)
 	}
 	return d.isExit() && d.hasNode(func(n diagnosis.Node) bool { return n.CrashLoop != nil || d.neverRan(n) })
+}
+
+var mentionsStart = regexp.MustCompile(`(?i)\b(re)?start\b`)
+
+// leavesProcessDown reports whether a process has exited, and neither its supervisor nor a step starts it again.
+func (d *draft) leavesProcessDown() bool {
+	isDown := func(n diagnosis.Node) bool { return n.State == diagnosis.MemberCrashed && n.CrashLoop == nil }
+	starts := func(st diagnosis.Step) bool { return mentionsStart.MatchString(st.Do + " " + st.Script) }
+	return d.hasNode(isDown) && !slices.ContainsFunc(d.Remediation, starts)
 }
 
 // hasNode reports whether one of the finding's nodes passes a test.

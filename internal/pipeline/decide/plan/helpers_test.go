@@ -50,7 +50,7 @@ recipes:
   - {id: recipe-long, title: Long, steps: [{do: A., versions: "<2.0"}, {do: B.}, {do: C.}, {do: D.}, {do: E.}, {do: F.}]}
   - {id: recipe-report, title: Report, steps: [{do: Report.}]}
   - {id: recipe-find-past-cause, title: Search, steps: [{investigate: Search.}]}
-  - {id: recipe-scheduled-job, title: Job, steps: [{investigate: Job.}]}
+  - {id: recipe-scheduled-job, title: Job, steps: [{investigate: Job., run-on: "{place|the affected host}"}]}
   - {id: recipe-start-after-bug, title: Start, steps: [{restore: "Start {unit|it}."}]}
   - {id: recipe-stopped-unit, title: Start, steps: [{restore: "Start {unit}."}]}
   - id: recipe-confirm-fix
@@ -67,6 +67,7 @@ recipes:
       - {confirm: "by-connection {from} {to}", if: {known: by-connection}}
       - {confirm: "by-line", if: {known: by-line}}
       - {confirm: "by-retry", if: {known: by-retry}}
+      - {repair: "start", if: {known: by-status, unknown: started}}
       - {confirm: "by-status {unit}", if: {known: by-status}}
 signatures:
   - {id: lost, FAILURE, operation: connect, program: router}
@@ -160,3 +161,4 @@ func crashed(d *draft) {
 	d.nodes[0].State, d.Layer = diagnosis.MemberCrashed, string(rules.ProcessLayer)
 }
 func neverRan(d *draft) { d.history.Node("c1").LastLifetime().NeverRan = true }
+func loops(d *draft)    { d.nodes[0].CrashLoop = &diagnosis.CrashLoop{} }

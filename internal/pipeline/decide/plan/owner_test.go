@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zlog/internal/data/diagnosis"
+	"zlog/internal/input/inventory"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
 )
@@ -23,6 +24,9 @@ func TestUnedited_OneOwner(t *testing.T) {
 	}
 	inner := &rules.Meaning{Steps: list(look)}
 	scheduled := func(d *draft) { d.Finding.Incident.Schedule = &finding.Schedule{} }
+	unstable := func(d *draft) {
+		d.Finding.Incident.Fault = &finding.Fault{Observation: true, Place: inventory.NewSet(&inventory.Entity{Name: "r1"})}
+	}
 	stopped := says("Start.")
 	stopped.Steps[0].Purpose = diagnosis.ToRestore
 	whole, proven := &rules.Meaning{Steps: list(restore, repair, confirm)}, &rules.Meaning{Steps: list(repair), RepairsConfirmedCause: true}
@@ -40,6 +44,7 @@ func TestUnedited_OneOwner(t *testing.T) {
 		{"the CLI's output outranks all", from(finding.Advice{Change: says("Change."), Settled: says("Settled.")}), "Settled."},
 		{"other nodes have the same fault", steps(finding.Advice{RepeatOn: list("c2")})[1].RunOn.Hosts, "[c2]"},
 		{"a schedule", instructions(steps(finding.Advice{}, scheduled)), "Job."},
+		{"its job is where the connections fail", steps(finding.Advice{}, scheduled, unstable)[0].RunOn.Hosts, "[r1]"},
 		{"a confirmed cause outranks it", instructions(steps(finding.Advice{Meaning: proven}, scheduled)), "Repair."},
 		{"a pasted message", instructions(Message(testRules(), diagnosis.Diagnosis{}, inner, rules.GivenInstallations{}).Remediation), "Look."},
 	})

@@ -171,8 +171,16 @@ func (d *draft) placeAndPeriod() map[string]string {
 	c := d.Finding
 	return map[string]string{
 		"start": event.JournalTime(c.From.Add(-time.Minute)), "end": event.JournalTime(c.Until.Add(time.Minute)),
-		"place": listNames(d.Place),
+		"place": listNames(d.placeToSearch()),
 	}
+}
+
+// placeToSearch returns the nodes at fault or, if none is known to be, those whose connections fail.
+func (d *draft) placeToSearch() []string {
+	if inc := d.Finding.Incident; len(d.Place) == 0 && inc != nil && inc.Fault != nil {
+		return inc.Fault.Place.Names()
+	}
+	return d.Place
 }
 
 // recipeSteps returns the steps of a recipe that fits any incident.
@@ -182,7 +190,7 @@ func (d *draft) recipeSteps(id string, values map[string]string) []diagnosis.Ste
 	if recipe == nil {
 		return nil
 	}
-	lists := map[string][]string{"place": d.Place, "named-hosts": d.Nodes}
+	lists := map[string][]string{"place": d.placeToSearch(), "named-hosts": d.Nodes}
 	at := rules.LineContext{Lists: func(name string) []string { return lists[name] }}
 	return set.Steps(recipe.Steps.Get(), func(name string) string { return values[name] }, at)
 }
