@@ -85,6 +85,7 @@ signatures:
     steps:
       - repair: >-
           Set the signer's external auth URL and client ID, as `zlog rules show verify-signer-incomplete` describes.
+          No upgrade is needed, because 2.0.0 only reports the missing value instead of panicking.
 
   - id: defect-ziti-3008
     title: ziti edge enroll panics against controllers 1.5.0 and earlier

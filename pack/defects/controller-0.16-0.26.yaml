@@ -415,7 +415,6 @@ signatures:
         command: '@start ziti-controller'
         run-on: "{.at|the controller's host}"
         for: stopped
-      - investigate: Identify the peer from the connections logged before the panic.
 
   - id: defect-edge-544
     title: Listing edge routers fails while one is connecting

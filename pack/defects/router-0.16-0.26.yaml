@@ -371,7 +371,6 @@ signatures:
         command: '@start ziti-router'
         run-on: "{.at|the router's host}"
         for: stopped
-      - investigate: Identify the peer from the connections logged before the panic.
 
   - id: defect-edge-509
     title: Router crashes on concurrent map access when a client connects

@@ -271,10 +271,15 @@ signatures:
           openssl pkey -pubout -in {.key|the key file} | sha256sum
         expect: identical hashes for a matching pair. Otherwise, find the key that the certificate was issued for.
         run-on: the client
-      - repair: Enroll again with the matching key and a new file name for `-i`.
-        command: '@tunneler enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file} -c {.cert|the certificate file}'
+      - case: the identity is already enrolled
+        repair: Set `id.key` in its identity file to `file://` and the matching key's absolute path, and restart the client.
         run-on: the client
-      - confirm: Confirm that the enrollment writes an identity file.
+        warning: back up the identity file first; it may hold the only copy of a private key.
+      - case: otherwise
+        repair: Enroll again with the matching key, which also loads the identity into the running tunneler.
+        command: '@tunneler add -j {.token|the contents of the token file} -i {.new|a new name for the identity file} -k {.key|the absolute path of the key file} -c {.cert|the absolute path of the certificate file}'
+        run-on: the client
+      - confirm: Confirm that the client can dial a service with this identity, and no longer logs this error.
 
   - id: sdk-code-cert-in-use
     title: 'Enrollment failed: certificate already in use'

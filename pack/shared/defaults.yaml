@@ -49,6 +49,7 @@ line-values: # values such as {host} that are parsed from the line, for use in r
     - '\bservice(?:Name)?(?:=|:? )''(?P<service>[^'']+)'''
     - '\bservice(?:Name)?(?:=|: )(?P<service>[^\s\[\]",'']+)'
     - '\b(?:open|l?stat|mkdir|unlink|remove|exec|read|write|sync|close|truncate|chmod|chown) (?P<path>(?P<file>(?P<dir>/[^\s:]+)?/[^\s:/]+/?))(?: failed)?: '
+    - '\brename (?P<path>/[^\s:]+) /[^\s:]+: '
     - '\bexec: \\?"(?P<name>[\w.-]+)\\?": executable file'
     - '\bhttp\[(?P<host>[\w.-]+):(?P<port>\d+)' # tlsuv/src/http.c
     - '\btls\[(?P<host>[\w.-]+)@' # tlsuv/src/tlsuv.c

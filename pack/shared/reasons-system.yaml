@@ -59,8 +59,10 @@ reasons:
       - check: Check that the user who runs the process has access to the path, or run the command as administrator.
         if: {platform: windows}
         for: access-denied
-      - repair: If a file has the wrong owner, give it the owner of the service's data directory.
-        command: sudo chown --reference={.datadir|the data directory}/ {.path}
+      - repair: >-
+          If a file has the wrong owner, give it the owner of the service's data directory, which must itself belong to
+          the service's user.
+        command: sudo chown --reference={.datadir|the data directory}/ {.path|the file with the wrong owner}
         run-on: '{.at|the affected host}'
         warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
