@@ -314,7 +314,7 @@ signatures:
         impact: stop
         if: {not-text: [amqp server at …dial tcp]}
       - confirm: Confirm that new events reach the broker. The controller reconnects automatically within 5 minutes.
-      - repair: Restrict access to the log, which shows the broker password on every connection, then rotate it.
+      - prevent: Restrict access to the log, which shows the broker password on every connection, then rotate it.
         warning: events can be lost until you put the new password in the configuration and restart the controller.
         for: [password-logged, any]
     see-also: On recovery, the controller logs `connected to` and the broker. The network is unaffected.
