@@ -87,7 +87,9 @@ func joinComparison(steps []diagnosis.Step) []diagnosis.Step {
 		return steps
 	}
 	retry, joined := steps[n-2], steps[n-1]
-	joined.Do, joined.Retry = textutil.AppendSentence(retry.Do, joined.Do), retry.Do
+	joined.Retry = retry.Instruction()
+	joined.Do = textutil.AppendSentence(joined.Retry, joined.Do)
+	joined.Danger = strings.TrimSpace(retry.Danger + " " + joined.Danger)
 	return append(steps[:n-2], joined)
 }
 

@@ -52,3 +52,12 @@ func TestConfirmation(t *testing.T) {
 		{"a supervisor's operation cannot be retried", proof("script 0"), ""},
 	})
 }
+
+func TestJoinComparison_KeepsHostAndWarning(t *testing.T) {
+	retry := step{Do: "Print.", Machine: "the kiosk", Danger: "it is billed."}
+	joined := joinComparison(list(retry, step{Do: "Compare.", Command: "zlog new/ --after <logs>"}))[0]
+	check(t, []row{
+		{"the host", joined.Do, "On the kiosk, print. Compare."},
+		{"the warning", joined.Danger, retry.Danger},
+	})
+}
