@@ -30,7 +30,7 @@ func TestOwnValues_PodAndNamespaceOfPastedOutput(t *testing.T) {
 		"$ kubectl -n edge get events\n2m   Warning   Failed   pod/er1-0" + pull:         "-n edge describe pod er1-0",
 		"$ kubectl --context b -n edge get events\n2m   Warning   Failed   pod/a" + pull: "-n <namespace> describe pod <pod>",
 		"ok-0   1/1   Running   0   4m\ner1-0   0/1   ImagePullBackOff   0   9m\n":       "describe pod er1-0",
-		"Name:   ctrl1-0\nNamespace:   core\n      Reason:       OOMKilled\n":            "-n core top pod ctrl1-0",
+		"Name:   ctrl1-0\nNamespace:   core\n      Reason:       OOMKilled\n":            "-n core describe pod ctrl1-0",
 	} {
 		_, out, _ := runZlog(t, text)
 		checkAnswer(t, out, want)

@@ -206,7 +206,7 @@ signatures:
         warning: do not delete the copies yet. You need one of them to roll back.
         impact: stop
       - repair: If you intend to downgrade, back up the database directory.
-        command: sudo cp -aH {.dir|the directory} {.safe-dir|a directory on another disk}/
+        command: '@back-up-data {.dir|the directory} {.safe-dir|a directory on another disk}'
         run-on: each controller's host
       - case: to keep all data
         repair: Reinstall the newer version.

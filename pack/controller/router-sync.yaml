@@ -271,7 +271,7 @@ signatures:
       - case: a record is unreadable
         repair: >-
           Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.
-        command: sudo cp -aH {.dbfile|the database file} {.safe-dir|a directory on another disk}/
+        command: '@back-up-data {.dbfile|the database file} {.safe-dir|a directory on another disk}'
         run-on: the controller's host
       - case: a record is unreadable
         repair: Report the `error` to the OpenZiti maintainers before changing anything.

@@ -257,7 +257,7 @@ diagnoses:
         run-on: '{node|the rejected controller}'
       - case: you find one
         repair: Back up the current certificate.
-        command: sudo cp --backup=numbered -p "${CURRENT:?its path under identity in the configuration}" "$CURRENT".old
+        command: '@back-up-certificate'
         run-on: '{node|the rejected controller}'
       - case: you find one
         repair: Put the earlier one in its place, and restart the controller.

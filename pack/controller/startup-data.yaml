@@ -60,7 +60,7 @@ signatures:
         for: not no-directory
       - case: '`raft.db` is corrupt'
         repair: Stop the controller and back up the data directory unchanged.
-        command: '@stop ziti-controller && sudo cp -aH {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && @back-up-data {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
         run-on: the controller's host
         warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
@@ -195,7 +195,7 @@ signatures:
         check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
     steps:
       - repair: Stop the service and back up the data directory.
-        command: '@stop ziti-controller && sudo cp -aH {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && @back-up-data {.datadir,directory|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
         run-on: this controller's host
         warning: >-
           each further startup can overwrite `ctrl-ha.db.previous`, which may be the only copy of the old database.
@@ -241,7 +241,7 @@ signatures:
           cluster's data.
         impact: stop
       - repair: Back up the entire data directory.
-        command: sudo cp -aH {.datadir,node.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        command: '@back-up-data {.datadir,node.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}'
         run-on: this controller's host
       - check: Check whether the cluster has other members, and whether they have a leader.
         command: '@cluster list'
@@ -294,7 +294,7 @@ signatures:
         command: '@log-last ziti-controller 50'
         run-on: the controller's host
       - repair: If it names neither, stop the controller and back up its data unchanged.
-        command: '@stop ziti-controller && sudo cp -aH {.datadir,node.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}/'
+        command: '@stop ziti-controller && @back-up-data {.datadir,node.datadir|the cluster.dataDir path, or the db file if standalone} {.safe-dir|a directory on another disk}'
         run-on: the controller's host
         warning: clients cannot authenticate with this controller while it is stopped.
         impact: stop

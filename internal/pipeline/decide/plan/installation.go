@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/generic"
+	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
 	"zlog/rules"
 )
@@ -70,6 +71,9 @@ func (d *draft) adaptToInstallations() {
 	for i := range d.Confirm {
 		c := &d.Confirm[i]
 		home, version := a.targetInstallation(c.Command, diagnosis.RunOn{}, d.Nodes)
+		if home.ID() == "" && strings.HasPrefix(c.Command, "sudo ") && a.areInstalledAlike() {
+			home = a.installations[a.nodes[0].Name].WithoutProgramName() // it needs root on some node's host
+		}
 		version = a.agentVersion(c.Command, version)
 		st, _ := home.AdaptStep(diagnosis.Step{Command: c.Command, Script: c.Script}, version)
 		if home.ID() == "" {
@@ -107,7 +111,8 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		if !needed && original.Setup && home.ID() == "package" && a.hasAgentOfUnknownInstallation(all, about) {
 			st, needed = original, true
 		}
-		if needed && a.set.IsUnavailable(original, st) && isProcedure(rest) {
+		note := home.NoteFor(original, st)
+		if needed && !note.ByHand && a.set.IsUnavailable(original, st) && isProcedure(rest) {
 			out = withhold(out, st, len(rest)-1, home)
 			i += len(rest) - 1
 			continue
@@ -118,10 +123,22 @@ func (a *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnos
 		isSame := func(o diagnosis.Step) bool { return o.Command == st.Command && o.Case == st.Case }
 		duplicate := original.Command != st.Command && st.Command != "" && slices.ContainsFunc(all, isSame)
 		if needed && !duplicate {
-			out = append(out, a.addContextToPointers(st, about))
+			out = append(out, a.addContextToPointers(withNote(st, note, out), about))
 		}
 	}
 	return out
+}
+
+// withNote adds a note to a step. Its sentence is omitted if the reader has passed it on the way to this step.
+func withNote(st diagnosis.Step, note rules.InstallationNote, earlier []diagnosis.Step) diagnosis.Step {
+	st.Write = cmp.Or(note.Write, st.Write)
+	hasText := func(o diagnosis.Step) bool {
+		return (o.Case == "" || o.Case == st.Case) && strings.Contains(o.Do, note.Text)
+	}
+	if note.Text != "" && !slices.ContainsFunc(earlier, hasText) {
+		st.Do = textutil.AppendSentence(st.Do, note.Text)
+	}
+	return st
 }
 
 // assumePackage marks a step whose command presumes the Linux package, and gives it the package's form for a version.

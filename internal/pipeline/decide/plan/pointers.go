@@ -72,9 +72,16 @@ func (a *stepAdapter) addContextToPointers(st diagnosis.Step, about []string) di
 		if a.set.Recipe(id) == nil {
 			return pointer
 		}
-		return diagnosis.AddFlags(pointer, diagnosis.MissingFlags(a.selectedSteps(id, pointer)))
+		return a.fillInstallation(diagnosis.AddFlags(pointer, diagnosis.MissingFlags(a.selectedSteps(id, pointer))), id)
 	})
 	return st
+}
+
+// fillInstallation completes a reference to a recipe with the installation of its targets, if they have the same one.
+func (a *stepAdapter) fillInstallation(pointer, id string) string {
+	const flag = " --installation "
+	_, known, _ := strings.Cut(diagnosis.RecipeFlags(a.recipe(id).targets), flag)
+	return strings.Replace(pointer, flag+"<type>", flag+cmp.Or(known, "<type>"), 1)
 }
 
 // selectedSteps returns the steps of a recipe for one installation, if that is a reference's only flag, or else all.
