@@ -48,7 +48,9 @@ func ownDataDir(c *finding.Linked) string {
 // boundRouterID returns the router ID of a diagnosis's {node}, if all other affected nodes are controllers.
 func boundRouterID(c *finding.Linked) string {
 	bound := c.Scope.Value("node", c.Best)
-	mayBeOtherRouter := func(name string) bool { return name != bound && c.Scope.Node(name).Kind != diagnosis.Controller }
+	mayBeOtherRouter := func(name string) bool {
+		return name != bound && c.Scope.Node(name).Kind != diagnosis.Controller
+	}
 	if bound == "" || slices.ContainsFunc(c.Nodes, mayBeOtherRouter) {
 		return statedRouterID(ownNode(c))
 	}

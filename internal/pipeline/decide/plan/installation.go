@@ -196,13 +196,10 @@ func (a *stepAdapter) targetInstallation(
 	kind, one := a.detector.StepTargetKind(command, on.String())
 	named, _ := a.detector.StepTargetKind(command, "")
 	isBuiltInTunneler := kind == diagnosis.Tunneler && named == diagnosis.Router
-	var same, meant []diagnosis.Node
+	var meant []diagnosis.Node
 	for _, n := range a.nodes {
 		if on.StartsWith(n.Name) {
 			return a.installations[n.Name], n.Version
-		}
-		if n.Kind == kind && (len(same) == 0 || a.installations[n.Name].ID() == a.installations[same[0].Name].ID()) {
-			same = append(same, n)
 		}
 		runsTunneler := isBuiltInTunneler && n.Kind == diagnosis.Router
 		kindMatches := n.Kind == kind || a.panicKinds[n.Name] == kind || kind == "" || runsTunneler
@@ -210,13 +207,14 @@ func (a *stepAdapter) targetInstallation(
 			meant = append(meant, n)
 		}
 	}
+	same := generic.Filter(a.nodes, func(n diagnosis.Node) bool { return n.Kind == kind })
 	needsServer := kind == diagnosis.Controller || kind == diagnosis.Router
 	runsOnDesktop := !needsServer || strings.HasPrefix(command, "ziti ")
 	isOnlyWindows := len(a.nodes) == 1 && a.nodes[0].Installation == "windows"
 	switch {
 	case len(meant) == 1:
 		return a.installations[meant[0].Name], meant[0].Version
-	case kind != "" && len(same) > 0 && len(same) == a.countNodes(kind):
+	case kind != "" && a.haveOneInstallation(same):
 		return a.installations[same[0].Name].WithoutProgramName(), same[0].Version
 	case isOnlyWindows && a.detector.IsLocal(on.Place) && runsOnDesktop:
 		return a.installations[a.nodes[0].Name], "" // the reader's own shell is probably that of the only log
@@ -231,17 +229,16 @@ func (a *stepAdapter) targetInstallation(
 
 // areInstalledAlike reports whether all nodes have one known installation, which is not that of a user's computer.
 func (a *stepAdapter) areInstalledAlike() bool {
-	return len(a.nodes) > 0 && generic.Every(a.nodes, func(n diagnosis.Node) bool {
-		in := a.installations[n.Name]
-		return in.ID() != "" && !in.IsDesktop() && in.ID() == a.installations[a.nodes[0].Name].ID()
-	})
+	if !a.haveOneInstallation(a.nodes) {
+		return false
+	}
+	in := a.installations[a.nodes[0].Name]
+	return in.ID() != "" && !in.IsDesktop()
 }
 
-func (a *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
-	for i := range a.nodes {
-		if a.nodes[i].Kind == kind {
-			n++
-		}
-	}
-	return n
+// haveOneInstallation reports whether some nodes have the same installation, which may be unknown.
+func (a *stepAdapter) haveOneInstallation(nodes []diagnosis.Node) bool {
+	return len(nodes) > 0 && generic.Every(nodes, func(n diagnosis.Node) bool {
+		return a.installations[n.Name].ID() == a.installations[nodes[0].Name].ID()
+	})
 }
