@@ -347,16 +347,16 @@ reasons:
       - repair: Stop the process, and copy its data to a healthy disk.
         command: |-
           @stop {.unit|the systemd unit of the process} &&
-          sudo cp -aH {.datadir|the data directory} {.other-disk}/
+          @back-up-data {.datadir|the data directory} {.other-disk}
         run-on: '{.at|the affected host}'
         warning: >-
           in a cluster, confirm first that the remaining voters have quorum. Stopping drops the controller's
           connections. Do not repair the file system before making this copy; a repair can delete corrupt files.
         if: {only-for: [controller]}
       - repair: Stop the process, and copy its data to a healthy disk.
-        command: |-
+        command: |- # not @back-up-data, whose form for Kubernetes mounts a controller's volume
           @stop {.unit|the systemd unit of the process} &&
-          sudo cp -aH {.datadir|the data directory} {.other-disk}/
+          sudo cp -aHv {.datadir|the data directory} {.other-disk}/
         run-on: '{.at|the affected host}'
         warning: >-
           stopping drops its connections. Do not repair the file system before making this copy; a repair can delete
