@@ -47,7 +47,11 @@ func TestUnconfirmed_IdentityFileIsNotReplaced(t *testing.T) {
 		"(7)[        0.005]    WARN ziti-edge-tunnel:instance.c:53 find_tunnel_identity() " +
 		"Identity ztx[/opt/openziti/etc/identities/gw.json] is not loaded yet or already removed.\n"
 	d := diagnoseJSON(t, startup).Diagnoses[0]
-	checkText(t, stepsText(d.Remediation), `rules show identity-never-loads`, `sudo (chown|cp|install)|edge enroll`)
+	steps := stepsText(d.Remediation)
+	checkText(t, steps, `sudo chown.*rules show identity-never-loads`, `sudo (cp|install)|edge enroll`)
+	if n := strings.Count(steps, onlyIfConfirmed); n != 2 {
+		t.Errorf("the two alternatives that replace the file have %d conditions:\n%s", n, steps)
+	}
 }
 
 func TestUnconfirmed_ShortExcerpts(t *testing.T) {

@@ -353,7 +353,6 @@ diagnoses:
         repair: Make the tunneler's user, which is `ziti` in the Linux package, the file's owner.
         command: sudo chown ziti:ziti {wait.file|the path of the identity file}
         run-on: '{node}'
-        risky: true
       - case: the file is damaged and has a `.bak` copy or another backup
         repair: Restore that copy, keeping the damaged file.
         command: sudo cp -p --backup=numbered {wait.file|the path of the identity file}.bak {wait.file|the path of the identity file}

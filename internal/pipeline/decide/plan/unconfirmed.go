@@ -43,11 +43,20 @@ func (d *draft) deferDestructiveSteps() {
 		ref.Risky = slices.ContainsFunc(recipe, isDestructive)
 		return ref.Risky
 	})
+	deferredCase := "" // an alternative that already has the condition, and the reference to the rule
 	for i := range d.Remediation {
 		st := &d.Remediation[i]
+		if st.Case != deferredCase {
+			deferredCase = ""
+		}
 		isReference := strings.HasPrefix(st.Command, showCommand)
 		refersToRisk := isReference && st.Danger != "" && !st.Purpose.Looks()
 		if !isDestructive(*st) && !refersToRisk {
+			continue
+		}
+		hidesCommand := st.Command != "" && !st.ReadOnly && !isReference
+		if hidesCommand && deferredCase != "" {
+			st.Command, st.Write, st.Expect = "", "", ""
 			continue
 		}
 		if st.Case == "" && st.Location() == "" {
@@ -55,7 +64,8 @@ func (d *draft) deferDestructiveSteps() {
 		} else { // the case or the host opens the first sentence
 			st.Do = textutil.AppendSentence(st.Do, onlyIfConfirmed)
 		}
-		if st.Command != "" && !st.ReadOnly && !isReference {
+		if hidesCommand {
+			deferredCase = st.Case
 			st.Do = textutil.AppendSentence(st.Do, "The rule has the command.")
 			st.Command, st.Write, st.Expect = showCommand+d.sourceOfRepair(), "", ""
 		}
