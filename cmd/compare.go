@@ -91,6 +91,7 @@ func (e *env) saveModels(models map[string]*datamodel.Model, logins []string, di
 	}
 	for _, login := range logins {
 		if err := models[login].Save(filepath.Join(dir, login)); err != nil {
+			os.RemoveAll(dir) // it was created above, and its lists are incomplete
 			return fmt.Errorf("save the lists: %w", err)
 		}
 	}

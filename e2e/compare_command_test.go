@@ -24,6 +24,7 @@ var comparedKinds = strings.Fields(`identities authenticators services edge-rout
 type twoLogins struct {
 	t                 *testing.T
 	home, controllers string
+	launcher          []string // a command that runs its further arguments
 }
 
 // newTwoLogins gives both controllers empty lists, and then the given files; see the stand-in.
@@ -31,7 +32,7 @@ func newTwoLogins(t *testing.T, files map[string]string) twoLogins {
 	if runtime.GOOS == "windows" {
 		t.Skip("the stand-in is a shell script")
 	}
-	l, all := twoLogins{t, t.TempDir(), t.TempDir()}, map[string]string{}
+	l, all := twoLogins{t: t, home: t.TempDir(), controllers: t.TempDir()}, map[string]string{}
 	for _, login := range []string{"ctrl1", "ctrl2"} {
 		os.Mkdir(filepath.Join(l.controllers, login), 0o700)
 		all[login+"/address"] = login + ".test:1280"
@@ -53,7 +54,9 @@ func (l twoLogins) compare(status int, args ...string) (out, errOut string) {
 	l.t.Helper()
 	standIn, _ := filepath.Abs(listStandIn)
 	var stdout, stderr strings.Builder
-	c := exec.Command("zlog", append([]string{"compare"}, args...)...)
+	zlog, _ := exec.LookPath("zlog")
+	words := slices.Concat(l.launcher, []string{zlog, "compare"}, args)
+	c := exec.Command(words[0], words[1:]...)
 	c.Dir, c.Stdout, c.Stderr = l.home, &stdout, &stderr
 	c.Env = append(os.Environ(), "PATH="+standIn, "CONTROLLERS="+l.controllers)
 	if err := c.Run(); c.ProcessState.ExitCode() != status {
@@ -92,9 +95,9 @@ On both, with different values
   authenticators: ben (a1), fingerprint
     ctrl1: "aa"
     ctrl2: "bb"
-  edge-routers: er1 (r1), enrollmentJwt
-    ctrl1: (not shown)
-    ctrl2: null
+  edge-routers: er1 (r1), enrollmentPending
+    ctrl1: true
+    ctrl2: false
   edge-routers: er1 (r1), fingerprint
     ctrl1: null
     ctrl2: "cc"
@@ -127,10 +130,100 @@ If you reset ctrl1, ctrl2 will not know these certificates
 
 Repeat the changes of the controller that you reset, or revoked access will
 return. An entity that only one has may have been deleted on the other.
-Passwords are not compared, because the API does not list them.
+Not compared: passwords, MFA secrets, enrollment tokens, revocations (2.0),
+identities' service config overrides, and services created with ziti fabric.
 `
 	if got != want {
 		t.Errorf("got:\n%s", got)
+	}
+}
+
+// Each member generates, dates and signs these values itself when it applies a write.
+func TestCompareClusters_HealthyMembersAreEqual(t *testing.T) {
+	t.Parallel()
+	const router = `{"id":"r1","name":"er1","enrollmentJwt":"OWN","enrollmentToken":"OWN","enrollmentCreatedAt":"OWN","enrollmentExpiresAt":"OWN"}`
+	files := map[string]string{}
+	for kind, entity := range map[string]string{
+		"identities":      `{"id":"i1","name":"anna","enrollment":{"ott":{"id":"e1","jwt":"OWN","expiresAt":"OWN"},"updb":{"id":"e2","jwt":"OWN"}}}`,
+		"edge-routers":    router,
+		"transit-routers": router,
+		"cas":             `{"id":"c1","name":"corp","verificationToken":"OWN"}`,
+	} {
+		for _, login := range []string{"ctrl1", "ctrl2"} {
+			files[login+"/"+kind] = strings.ReplaceAll(entity, "OWN", "of "+login)
+		}
+	}
+
+	out, _ := newTwoLogins(t, files).compare(0, "ctrl1", "ctrl2")
+	checkText(t, out, `(?s)same entities.*Not compared: .*revocations.*overrides.*fabric`, "")
+
+	files["ctrl2/identities"] = `{"id":"i1","name":"anna","enrollment":{}}`
+	out, _ = newTwoLogins(t, files).compare(1, "ctrl1", "ctrl2")
+	checkText(t, out, `anna \(i1\), enrollmentPending\s+ctrl1: true\s+ctrl2: false`, "of ctrl")
+}
+
+// A controller rejects a name that is in use, and a second enrollment of one method.
+func TestCompareClusters_CommandsFitTheKeptData(t *testing.T) {
+	t.Parallel()
+	out, _ := newTwoLogins(t, map[string]string{
+		"ctrl1/identities": `{"id":"g1","name":"gateway"}
+			{"id":"i1","name":"anna","enrollment":{"ott":{"id":"-e1"}}}
+			{"id":"i2","name":"ben","enrollment":{"updb":{"id":"e2"}}}`,
+		"ctrl1/edge-routers":    `{"id":"r1","name":"east"}`,
+		"ctrl1/transit-routers": `{"id":"r2","name":"west"}`,
+		"ctrl2/authenticators": `{"id":"a1","identityId":"i1","identity":{"name":"anna"},"fingerprint":"aa"}
+			{"id":"a2","identityId":"i2","identity":{"name":"ben"},"fingerprint":"bb"}
+			{"id":"a3","identityId":"g2","identity":{"name":"gateway"},"fingerprint":"cc"}
+			{"id":"a4","identityId":"i4","identity":{"name":"west"},"fingerprint":"dd"}`,
+		"ctrl2/edge-routers": `{"id":"r3","name":"east","fingerprint":"ee"}
+			{"id":"r4","name":"west","fingerprint":"ff"}`,
+	}).compare(1, "ctrl1", "ctrl2")
+
+	const want = `
+  Recreate router east (r3), adding its attributes and options.
+  Its name is taken on ctrl1, so give it another:
+    ziti edge create edge-router -o router-1.jwt -i ctrl1 east-r3
+  Recreate router west (r4), adding its attributes and options.
+  Its name is taken on ctrl1, so give it another:
+    ziti edge create edge-router -o router-2.jwt -i ctrl1 west-r4
+  Re-enroll identity anna (i1), replacing its pending enrollment:
+    ziti edge delete enrollment -i ctrl1 -- '-e1' &&
+    ziti edge create enrollment ott -o identity-1.jwt -i ctrl1 i1
+  Re-enroll identity ben (i2):
+    ziti edge create enrollment ott -o identity-2.jwt -i ctrl1 i2
+  Recreate identity gateway (g2), adding its attributes and options.
+  Its name is taken on ctrl1, so give it another:
+    ziti edge create identity -o identity-3.jwt -i ctrl1 gateway-g2
+  Recreate identity west (i4), adding its attributes and options:
+    ziti edge create identity -o identity-4.jwt -i ctrl1 west
+`
+	if !strings.Contains(out, want) {
+		t.Errorf("got:\n%s", out)
+	}
+}
+
+func TestCompareClusters_ListsWholeOnlyIfPagesChange(t *testing.T) {
+	t.Parallel()
+	for _, controller := range []string{
+		`[ "$limit" = 500 ] || { echo 'error: 503 TIMEOUT' >&2; exit 1; }`,
+		`[ "$limit" = none ] || total=$((total + offset))`,
+	} {
+		l := newTwoLogins(t, map[string]string{"ctrl2/terminators": threeEntities, "ctrl2/terminators.sh": controller})
+		out, _ := l.compare(1, "ctrl1", "ctrl2")
+		checkText(t, out, `terminators: last \(c\)`, "")
+	}
+}
+
+func TestCompareClusters_FailedSaveLeavesNothing(t *testing.T) {
+	t.Parallel()
+	l := newTwoLogins(t, nil)
+	l.launcher = []string{"sh", "-c", `ulimit -f 0 && exec "$@"`, "sh"} // no file can grow, as on a full disk
+
+	_, errOut := l.compare(2, "ctrl1", "ctrl2")
+
+	checkText(t, errOut, "save the lists", "")
+	if saved, _ := os.ReadDir(l.home); len(saved) > 0 {
+		t.Errorf("left %v", saved)
 	}
 }
 

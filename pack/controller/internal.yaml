@@ -319,7 +319,7 @@ signatures:
           ziti edge login {.member|the API address of this member} -i first &&
           ziti edge login {.other|the API address of another} -i second &&
           @compare-exports
-        expect: no differences if this member's data is intact.
+        expect: the same entities. A write during the comparison also shows as a difference, so repeat it to be sure.
       - repair: If this member's data differs from that of the other members, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
         warning: any change that exists only on this member will be lost. Do not initialize it after the reset.

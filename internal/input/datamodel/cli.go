@@ -17,6 +17,13 @@ const (
 	maxErrorWidth  = 400
 )
 
+// The limits of a query are those of controller/models/base_model.go, 1.1.15 to 2.0.3.
+const (
+	pageSize  = "500"
+	noLimit   = "none"
+	maxOffset = 100_000 // a controller skips no more than this
+)
+
 // loginLine matches a line of "ziti edge use" (ziti/cmd/edge/use.go, 1.1.15 to 2.0.3):
 //
 //	id:        ctrl1 | current: false | read-only: false | urL: https://ctrl1:1280/edge/management/v1
@@ -62,17 +69,31 @@ func Fetch(ctx context.Context, login string) (*Model, error) {
 	return m, nil
 }
 
-// fetchList asks for a whole list, which then comes from one transaction. If the controller limits the response, it
-// asks for the rest.
+// fetchList asks for a list in pages, because the management API ends a request after 10 seconds. A list that changes
+// between pages, as a busy network's terminators do, is asked for in one piece, which comes from one transaction.
 func fetchList(ctx context.Context, login, kind string) (*list, error) {
+	l, err := fetchPages(ctx, login, kind, pageSize)
+	if errors.Is(err, errChanged) {
+		return fetchPages(ctx, login, kind, noLimit)
+	}
+	return l, err
+}
+
+// fetchPages asks for the entities that are still missing, until the list is complete or a page is empty.
+func fetchPages(ctx context.Context, login, kind, limit string) (*list, error) {
 	l := &list{}
 	for {
 		offset := len(l.byID)
-		out, err := runZiti(ctx, "edge", "list", kind, fmt.Sprintf("true skip %d limit none", offset),
+		if offset >= maxOffset {
+			limit = noLimit
+		}
+
+		out, err := runZiti(ctx, "edge", "list", kind, fmt.Sprintf("true skip %d limit %s", offset, limit),
 			"-j", "--cli-identity="+login, "--timeout="+requestSeconds)
 		if err != nil {
 			return nil, err
 		}
+
 		if err := l.add(out); err != nil {
 			return nil, err
 		}

@@ -7,7 +7,9 @@ import (
 	"zlog/internal/base/textutil"
 )
 
-const notCompared = "Passwords are not compared, because the API does not list them.\n"
+// notCompared names what a reset discards although the lists omit it, or although it differs between healthy members.
+const notCompared = "Not compared: passwords, MFA secrets, enrollment tokens, revocations (2.0),\n" +
+	"identities' service config overrides, and services created with ziti fabric.\n"
 
 // Compare describes what resetting either controller would lose, and reports whether that is anything.
 func Compare(a, b *Model) (text string, differ bool) {

@@ -13,7 +13,7 @@ import (
 	"zlog/internal/input/fileio"
 )
 
-// kinds are the subcommands of "ziti edge list" for everything that a reset discards and an operator can repeat.
+// kinds are the subcommands of "ziti edge list" that are compared. Every version has them; notCompared has the rest.
 var kinds = []string{
 	"auth-policies", "authenticators", "cas", "config-types", "configs", "edge-router-policies", "edge-routers",
 	"ext-jwt-signers", "identities", "posture-checks", "service-edge-router-policies", "service-policies", "services",
@@ -131,7 +131,7 @@ func (l *list) addPage(p page) error {
 		if l.byID[id] != nil {
 			return errChanged
 		}
-		e.dropVolatileFields()
+		e.normalize()
 		l.byID[id] = e
 	}
 	return nil

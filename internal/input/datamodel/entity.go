@@ -13,33 +13,38 @@ import (
 // An entity is one element of a list, as the management API describes it.
 type entity map[string]any
 
-// volatileFields differ between copies of one entity: the times at which each controller applied a write, and the
-// state of connections.
-var volatileFields = []string{
-	"createdAt", "updatedAt", "isOnline", "syncStatus", "versionInfo", "hostname", "supportedProtocols",
-	"hasApiSession", "hasEdgeRouterConnection", "edgeRouterConnectionStatus", "envInfo", "sdkInfo", "interfaces",
+// localFields differ between the members of a healthy cluster, so they are not compared.
+var localFields = []string{
+	// When the member applied a write.
+	"createdAt", "updatedAt",
+
+	// The state of its connections and API sessions.
+	"isOnline", "syncStatus", "versionInfo", "hostname", "supportedProtocols", "hasApiSession",
+	"hasEdgeRouterConnection", "edgeRouterConnectionStatus", "envInfo", "sdkInfo", "interfaces",
 	"lastAuthResolvedToRoot", "dynamicCost", "postureQueries",
+
+	// What it generates, dates and signs when it applies a write (enrollment_model.go and ca_model.go in
+	// controller/model, 1.1.15 to 2.0.3).
+	"enrollment", "enrollmentJwt", "enrollmentToken", "enrollmentCreatedAt", "enrollmentExpiresAt", "verificationToken",
 }
 
-// unprintedFields are compared, but hold tokens or whole certificates.
-var unprintedFields = []string{
-	"enrollment", "enrollmentJwt", "enrollmentToken", "verificationToken", "certPem", "unverifiedCertPem",
-}
+// unprintedFields are compared, but hold whole certificates.
+var unprintedFields = []string{"certPem", "unverifiedCertPem"}
 
 func (e entity) text(field string) string {
 	text, _ := e[field].(string)
 	return text
 }
 
-// referenceName returns the name of the entity that a field refers to.
-func (e entity) referenceName(field string) string {
-	reference, _ := e[field].(map[string]any)
-	return entity(reference).text("name")
+// object returns a nested object, such as a reference to another entity, or nil.
+func (e entity) object(field string) entity {
+	object, _ := e[field].(map[string]any)
+	return object
 }
 
 // name returns the name of e. An authenticator goes by that of its identity, and a terminator by that of its service.
 func (e entity) name() string {
-	return cmp.Or(e.text("name"), e.referenceName("identity"), e.referenceName("service"), "-")
+	return cmp.Or(e.text("name"), e.object("identity").text("name"), e.object("service").text("name"), "-")
 }
 
 // label returns the name and the ID, on one line and without control characters.
@@ -54,19 +59,30 @@ func (e entity) show(field string) string {
 	return textutil.Escape(string(value))
 }
 
-// differingFields returns the sorted names of the fields whose values differ.
+// differingFields returns the sorted names of the compared fields whose values differ.
 func (e entity) differingFields(other entity) []string {
 	all := maps.Clone(e)
 	maps.Copy(all, other)
-	return slices.DeleteFunc(textutil.SortedKeys(all),
-		func(field string) bool { return reflect.DeepEqual(e[field], other[field]) })
+
+	return slices.DeleteFunc(textutil.SortedKeys(all), func(field string) bool {
+		return slices.Contains(localFields, field) || reflect.DeepEqual(e[field], other[field])
+	})
 }
 
-func (e entity) dropVolatileFields() {
-	for _, field := range volatileFields {
-		delete(e, field)
-	}
+// normalize removes the links, and adds the one fact about an enrollment on which all members agree.
+func (e entity) normalize() {
 	dropLinks(map[string]any(e))
+	e["enrollmentPending"] = e.hasPendingEnrollment()
+}
+
+// hasPendingEnrollment reports whether e is a router or an identity with an unused token.
+func (e entity) hasPendingEnrollment() bool {
+	for _, ofMethod := range e.object("enrollment") {
+		if ofMethod != nil {
+			return true
+		}
+	}
+	return e.text("enrollmentJwt") != "" || e.text("enrollmentToken") != ""
 }
 
 func dropLinks(value any) {
