@@ -22,6 +22,7 @@ const (
 // releases lists the directories in releasedDir, oldest first.
 var releases = []string{
 	"6ede854", "a5a221d", "009a0f0", "626725d", "3364786d", "98978c18", "7054b2b4", "b396166f", "21902167",
+	"e4798f0f",
 }
 
 // forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
@@ -135,13 +136,17 @@ func TestReleased_Bundles(t *testing.T) {
 
 func TestReleased_ComparedLists(t *testing.T) {
 	t.Parallel()
-	lists, err := zip.OpenReader(releasedDir + "21902167/lists.zip")
-	must(t, err)
-	defer lists.Close()
-	dir := t.TempDir()
-	must(t, os.CopyFS(dir, lists))
-	if out := expectExit(t, exitFound, "compare", dir+"/ctrl1", dir+"/ctrl2"); !strings.Contains(out, "wiki (s1)") {
-		t.Errorf("got\n%s", out)
+	for _, release := range []string{"21902167", "e4798f0f"} {
+		lists, err := zip.OpenReader(releasedDir + release + "/lists.zip")
+		must(t, err)
+		defer lists.Close()
+		dir := t.TempDir()
+		must(t, os.CopyFS(dir, lists))
+
+		out := expectExit(t, exitFound, "compare", dir+"/ctrl1", dir+"/ctrl2")
+		if !strings.Contains(out, "wiki (s1)") || strings.Contains(out, "different values") {
+			t.Errorf("%s: got\n%s", release, out)
+		}
 	}
 }
 
