@@ -51,6 +51,24 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:140","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveConnect","level":"info","msg":"raft peer connected","peerId":"ctrl2","time":"2026-11-22T19:45:33.551Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:534","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerAddr":"tls:127.0.1.1:6262","peerId":"ctrl1","time":"2026-11-22T19:45:00.375Z"}'
 
+  # Both ends log `peer connected`, so only this line shows who dialed. In 1.1, Peer.Connect logs the same text.
+  - id: peer-accepted
+    title: Controller accepted a connection from a peer
+    category: mesh
+    severity: info
+    when:
+      - msg: {prefix: 'connected peer '}
+        func: AcceptUnderlay
+    effect: peer-accepted
+    capture:
+      peer: {field: msg, regex: '^connected peer (\S+) at '}
+    meaning: The peer reached this controller's control port. This does not show that the peer's own port is reachable.
+    samples:
+      match:
+        - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:856","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"info","msg":"connected peer ctrl1 at tls:127.0.2.1:6262","time":"2026-11-22T19:40:01.660Z"}'
+      no-match:
+        - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:143","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).Connect","level":"info","msg":"connected peer ctrl2 at tls:127.0.1.2:6262","time":"2026-11-22T19:40:01.689Z"}'
+
   - id: peer-disconnected
     aliases: [cluster-peers-come-and-go]
     title: Peer controller disconnected

@@ -73,6 +73,45 @@ recipes:
       - do: "Set ctrl.options.advertiseAddress to an address that is in its SANs and that no other controller uses."
         run-on: "{node|the joining controller}"
 
+  - id: preflight-routable-address
+    title: Advertise an address that the members can reach
+    purpose: repair
+    steps:
+      - do: >-
+          Set ctrl.options.advertiseAddress to an address that the members and routers can reach and that is in its
+          SANs, and restart the controller.
+        run-on: "{node|the joining controller}"
+        warning: >-
+          Do not add it before that. The cluster would store an address that it cannot dial, and a sole voter would lose
+          quorum.
+
+  - id: preflight-member-address
+    title: Give a member an address that the joining controller can reach
+    purpose: repair
+    clustered: true
+    steps:
+      - do: >-
+          Unless both run on one host, choose an address for that member that {node|the joining controller} and the
+          routers can reach. It must be in the member's SANs.
+        warning: Changing ctrl.options.advertiseAddress is not enough, because Raft stores the old address.
+      - do: If the other voters are a majority without that member, set the new address and move it there.
+        command: zlog rules show recipe-move-member
+      - do: If it is the only member, back up its database, set the new address and restore the backup to a new cluster.
+        command: zlog rules show recipe-restore-alone
+        warning: The controller is down during the restore, and changes after the backup are lost.
+
+  - id: preflight-match-keys
+    title: Give each certificate its own key
+    purpose: repair
+    steps:
+      - do: >-
+          Set identity.key to the key of identity.cert, and identity.server_key to the key of identity.server_cert. Then
+          restart the controller.
+        run-on: "{node|the joining controller}"
+      - do: If either key is lost, reissue its certificate.
+        command: zlog rules show recipe-controller-certificate
+        warning: Use the cluster's root CA, or the members will reject the certificates.
+
   - id: preflight-test-port
     title: Check that the members can reach the joining controller
     purpose: check

@@ -142,6 +142,15 @@ func (c *Certificate) matchesSAN(host string) bool {
 	})
 }
 
+// hasOtherKeyThan reports whether two certificates are known to have different public keys. KeyID cannot tell, because
+// it covers the subject too.
+func (c *Certificate) hasOtherKeyThan(other *Certificate) bool {
+	if c == nil || other == nil || c.parsed == nil || other.parsed == nil {
+		return false
+	}
+	return !bytes.Equal(c.parsed.RawSubjectPublicKeyInfo, other.parsed.RawSubjectPublicKeyInfo)
+}
+
 func (c *Certificate) validAt(t time.Time) bool {
 	return !t.Before(c.NotBefore) && !t.After(c.NotAfter)
 }

@@ -59,6 +59,8 @@ type Identity struct {
 	CA         *PEMSetting   `json:"ca,omitempty"`
 	Alternates []*PEMSetting `json:"alternates,omitempty"`
 	Addresses  []Setting     `json:"addresses,omitempty"`
+
+	hasOneKey bool // the client and server certificates use the same key setting; false in a summary
 }
 
 // PEMSetting is a setting that names a PEM file or holds PEM inline. Value is empty for inline PEM.
@@ -229,6 +231,7 @@ func (c *Config) addIdentity(n yamlNode) (*Identity, error) {
 		return l
 	}
 	id := &Identity{Client: locate(n.get("cert")), Server: locate(n.get("server_cert")), CA: locate(n.get("ca"))}
+	id.hasOneKey = usesOneKey(n.get("key").setting(), n.get("server_key").setting())
 	keys := []yamlNode{n.get("key"), n.get("server_key")}
 	for _, alternate := range alternates {
 		if l := locate(alternate.get("server_cert")); l != nil {
@@ -243,6 +246,12 @@ func (c *Config) addIdentity(n yamlNode) (*Identity, error) {
 	}
 	c.Identities = append(c.Identities, id)
 	return id, errors.Join(errs...)
+}
+
+// usesOneKey reports whether an identity's server certificate uses its key too, which is the default. Two inline keys
+// that were scrubbed look alike.
+func usesOneKey(key, serverKey Setting) bool {
+	return serverKey.Value == "" || serverKey.Value == key.Value && key.Value != secretPlaceholder
 }
 
 func (c *Config) readPEMSetting(s Setting) (*PEMSetting, error) {

@@ -275,27 +275,6 @@ func (j *joinChecker) checkVersion() {
 	}
 }
 
-func (j *joinChecker) checkAddress() {
-	c := diagnosis.CheckReachable
-	n := j.node
-	for _, p := range j.Controllers() {
-		isOther := p != n && p.Name != n.Name
-		if isOther && n.Advertise.host() != "" && p.Advertise.Value == n.Advertise.Value {
-			j.record(c.Problem("preflight-new-address", "%s and %s both advertise %s.", n.Name, p.Name,
-				n.Advertise.Value),
-				Position{p.Source, p.Advertise.Line})
-			return
-		}
-	}
-	for _, list := range j.lists {
-		if row := list.find(n.matchesMember); row != nil && row.Connected {
-			j.record(c.OK("A member is connected to %s.", n.Name), Position{list.Source, row.Line})
-			return
-		}
-	}
-	j.record(c.Unknown("preflight-test-port", "No member has connected to %s yet.", n.Name), Position{})
-}
-
 func (j *joinChecker) checkCertificates() {
 	c := diagnosis.CheckCertificates
 	n := j.node
@@ -306,8 +285,13 @@ func (j *joinChecker) checkCertificates() {
 		_, ok := j.findPassedCheck(Untrusted, n)
 		return !ok
 	})
-	switch {
-	case j.recordFailures(c, all, Expired, NotYetValid, SPIFFEID, Untrusted):
+	failed := j.recordFailures(c, all, Expired, NotYetValid, SPIFFEID, Untrusted)
+	switch id := n.Identities[0]; {
+	case id.hasOneKey && id.Client.leaf().hasOtherKeyThan(id.Server.leaf()):
+		j.record(c.Problem("preflight-match-keys",
+			"The client and server certificates of %s have different public keys, but share one private key setting.",
+			n.Name), Position{n.Source, id.Server.Line})
+	case failed:
 	case trusted:
 		j.record(c.OK("The certificates are valid, and %s and the members trust each other's CA.", n.Name), at)
 	default:

@@ -14,6 +14,13 @@ func TestPreflight_WithoutLogs(t *testing.T) {
 		"west-client.pem": leaf(signer(root, "west"), "north", sans()).chain(),
 		"west-server.pem": leaf(signer(root, "west"), "north", sans("west.quarry.example")).chain(),
 	}
+	twoKeys := ready.with(files{"west-server.pem": issue(signer(root, "west"), "west", "another key",
+		sans("west.quarry.example"), spiffe("spiffe://quarry.example/controller/west")).chain()})
+	const key = "key: pki/west.key"
+	local := ready.edit("west.yml", "tls:west.quarry.example", "tls:localhost")
+	eastLocal := ready.edit("east.yml", "tls:east.quarry.example:6262", "tls:localhost:6363").
+		edit("east-members.txt", "east.quarry.example:6262", "localhost:6363").
+		edit("east-members.txt", "north.quarry.example:6262", "127.0.0.1:6464")
 	for _, test := range []struct {
 		name  string
 		files files
@@ -30,6 +37,15 @@ func TestPreflight_WithoutLogs(t *testing.T) {
 		{"different root", ready.with(controllerUnder(otherRoot, "west")), diagnosis.CheckCertificates},
 		{"expired", ready.with(server("west", expired), dated), diagnosis.CheckCertificates},
 		{"host not in SANs", ready.with(server("west", sans("localhost"))), diagnosis.CheckSANs},
+		{"two public keys and one key", twoKeys, diagnosis.CheckCertificates},
+		{"one key named twice", twoKeys.edit("west.yml", key, key+"\n  server_"+key), diagnosis.CheckCertificates},
+		{"two keys", twoKeys.edit("west.yml", key, key+"\n  server_key: pki/west-server.key"), ""},
+		{"two scrubbed keys", twoKeys.edit("west.yml", key, "key: REMOVED\n  server_key: REMOVED"), ""},
+		{"advertises localhost", local, diagnosis.CheckReachable},
+		{"advertises any address", ready.edit("west.yml", "tls:west.quarry.example", "tls:0.0.0.0"),
+			diagnosis.CheckReachable},
+		{"members advertise localhost", eastLocal, diagnosis.CheckReachable},
+		{"all on one host", eastLocal.with(files{"west.yml": local["west.yml"]}), ""},
 		{"newer version", ready.with(files{"east-members.txt": members("east leader", "west nonvoter v2.0.1")}),
 			diagnosis.CheckVersion},
 		{"section of an older version", ready.edit("west.yml", "cluster:", "raft:"), diagnosis.CheckVersion},
@@ -53,12 +69,32 @@ func TestPreflight_WithoutLogs(t *testing.T) {
 }
 
 func TestPreflight_AllChecksCanPassWithoutLogs(t *testing.T) {
-	input := controller("east").with(controller("west"), files{
-		"east-members.txt": members("east leader", "west nonvoter"), "west-members.txt": members(),
-	})
-	result, err := preflight.Run(analyze(t, input.write(t)), "")
-	if err != nil || result.Joiner != "west" || result.Count(diagnosis.CheckOK) != len(result.Checks) {
+	list := members("east leader", "west")
+	input := controller("east").with(controller("west"), files{"east-members.txt": list, "west-members.txt": list})
+	result, err := preflight.Run(analyze(t, input.write(t)), "west")
+	if err != nil || result.Count(diagnosis.CheckOK) != len(result.Checks) {
 		t.Errorf("got %+v, %v", result, err)
+	}
+}
+
+// A controller that is listed before it was added has dialed the member, which says nothing about its own port.
+func TestPreflight_ListedNonMemberMayBeUnreachable(t *testing.T) {
+	list := members("east leader", "west nonvoter")
+	for own, want := range map[string]string{members(): diagnosis.CheckUnknown, list: diagnosis.CheckOK} {
+		input := controller("east").with(controller("west"), files{"east-members.txt": list, "west-members.txt": own})
+		result, err := preflight.Run(analyze(t, input.write(t)), "")
+		if err != nil || result.Joiner != "west" {
+			t.Fatalf("got %+v, %v; want west to be checked", result, err)
+		}
+
+		for _, c := range result.Checks {
+			if c.Name == diagnosis.CheckReachable && c.State != want {
+				t.Errorf("got %+v, want %s", c, want)
+			}
+			if c.Name != diagnosis.CheckReachable && want == diagnosis.CheckUnknown && c.State != diagnosis.CheckOK {
+				t.Errorf("got %+v, want it to pass", c)
+			}
+		}
 	}
 }
 

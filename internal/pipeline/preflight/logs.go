@@ -202,11 +202,13 @@ func checkVersions(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	return cite(c.OK("All controllers run %s.", j.Version), j.FirstStartup())
 }
 
+// checkAddress checks that a member can dial j, as the leader must before it adds j. A connection that j opened proves
+// nothing about that, because a firewall can pass one direction and drop the other.
 func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagnosis.Check {
 	c := diagnosis.CheckReachable
 	for _, m := range logs.Matches {
 		dialed := j.Address != "" && m.Node != j.Name && m.Capture(capture.Address) == j.Address
-		if m.Effect == effect.Unreachable && dialed && logs.laterConnection(m, j) == nil {
+		if m.Effect == effect.Unreachable && dialed && !logs.reachedAfter(m, j) {
 			return cite(c.Problem("preflight-test-port", "%s cannot reach %s at %s (%s).",
 				m.Node, j.Name, j.Address, m.Capture(capture.Why)), m)
 		}
@@ -217,23 +219,35 @@ func (logs logChecker) checkAddress(j *nodes.Node, members []*nodes.Node) diagno
 				j.FirstStartup())
 		}
 	}
-	for _, m := range logs.Matches {
-		if m.Effect == effect.PeerConnected && m.Capture(capture.Peer) == j.ID && j.ID != "" {
-			return cite(c.OK("%s has connected to %s.", m.Node, j.Name), m)
+
+	for _, m := range j.Matches {
+		if peer := m.Capture(capture.Peer); m.Effect == effect.PeerAccepted && peer != j.ID {
+			return cite(c.OK("%s has connected to %s.", peer, j.Name), m)
 		}
 	}
-	return c.Unknown("preflight-test-port", "No member has connected to %s yet.", j.Name)
+	for _, m := range logs.Matches {
+		if m.Effect == effect.PeerAccepted && m.Node != j.Name && isAbout(m, j) {
+			return cite(c.Unknown("preflight-test-port",
+				"%s has connected to %s, but the logs show no connection back, which the join also needs.",
+				j.Name, m.Node), m)
+		}
+	}
+	return c.Unknown("preflight-test-port", "The logs do not show that a member has connected to %s.", j.Name)
 }
 
-// laterConnection returns a later connection to j from the node whose dial failed.
-func (logs logChecker) laterConnection(failed *event.Match, j *nodes.Node) *event.Match {
-	for _, m := range logs.Matches {
-		connectedLater := m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At)
-		if connectedLater && m.Capture(capture.Peer) == j.ID {
-			return m
-		}
-	}
-	return nil
+// reachedAfter reports whether the node whose dial failed later dialed j, or replicated to j.
+func (logs logChecker) reachedAfter(failed *event.Match, j *nodes.Node) bool {
+	dialer := logs.Node(failed.Node)
+	return slices.ContainsFunc(logs.Matches, func(m *event.Match) bool {
+		accepted := m.Effect == effect.PeerAccepted && m.Node == j.Name && isAbout(m, dialer)
+		replicated := m.Effect == effect.Replicating && m.Node == failed.Node && isAbout(m, j)
+		return (accepted || replicated) && m.At.After(failed.At)
+	})
+}
+
+// isAbout reports whether n is the peer that m names.
+func isAbout(m *event.Match, n *nodes.Node) bool {
+	return n != nil && n.ID != "" && m.Capture(capture.Peer) == n.ID
 }
 
 func (logs logChecker) checkCertificates(j *nodes.Node) diagnosis.Check {

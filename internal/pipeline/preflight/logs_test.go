@@ -1,8 +1,10 @@
 package preflight
 
 import (
+	"slices"
 	"testing"
 
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/model/views"
 	"zlog/internal/pipeline/logtest"
 )
@@ -57,6 +59,35 @@ func TestCheck_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 		_, checks := buildHistory(x.lines...).check("ctrl2")
 		if checks[0].Recipe != x.want {
 			t.Errorf("%s: %q, want %q", x.name, checks[0].Recipe, x.want)
+		}
+	}
+}
+
+func TestCheck_OnlyAMembersDialShowsReachability(t *testing.T) {
+	const (
+		failed   = "unreachable@a 5s address=tls:b:1 why=timeout"
+		inbound  = "peer-connected@b 9s peer=ctrl1; peer-connected@a 9s peer=ctrl2; peer-accepted@a 9s peer=ctrl2"
+		outbound = "peer-connected@b 9s peer=ctrl1; peer-accepted@b 9s peer=ctrl1"
+	)
+	running := []string{"started@a 0s id=ctrl1", "founded@a 1s", "became-leader@a 2s",
+		"started@b 0s id=ctrl2", "blank@b 1s", "waiting@b 2s address=tls:b:1"}
+	for _, test := range []struct {
+		name, want string
+		lines      []string
+	}{
+		{"no connection", diagnosis.CheckUnknown, nil},
+		{"the member dialed", diagnosis.CheckOK, []string{outbound}},
+		{"the joining controller dialed", diagnosis.CheckUnknown, []string{inbound}},
+		{"it dialed itself", diagnosis.CheckUnknown, []string{"peer-accepted@b 9s peer=ctrl2"}},
+		{"the direction is not logged", diagnosis.CheckUnknown, []string{"peer-connected@a 9s peer=ctrl2"}},
+		{"a failure, then the member dialed", diagnosis.CheckOK, []string{failed, outbound}},
+		{"a failure, then the joining controller dialed", diagnosis.CheckProblem, []string{failed, inbound}},
+		{"a failure, then replication", diagnosis.CheckUnknown, []string{failed, "replicating@a 9s peer=ctrl2"}},
+	} {
+		_, checks := buildHistory(slices.Concat(running, test.lines)...).check("ctrl2")
+		i := slices.IndexFunc(checks, func(c diagnosis.Check) bool { return c.Name == diagnosis.CheckReachable })
+		if checks[i].State != test.want {
+			t.Errorf("%s: got %+v, want %s", test.name, checks[i], test.want)
 		}
 	}
 }

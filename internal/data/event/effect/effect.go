@@ -38,6 +38,7 @@ const (
 	Named            Effect = "named"
 	NewerTerm        Effect = "newer-term"
 	Panicked         Effect = "panicked"
+	PeerAccepted     Effect = "peer-accepted" // the peer dialed this node
 	PeerConnected    Effect = "peer-connected"
 	PeerDisconnected Effect = "peer-disconnected"
 	ReadOnly         Effect = "read-only"
