@@ -38,6 +38,7 @@ func (e *env) compareWithEarlierReport(
 	if err != nil {
 		return err
 	}
+	in.earlier = old
 	o, err := e.analyzeAndWarnUnreadable(c, in, paths)
 	if err != nil {
 		return err

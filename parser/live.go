@@ -181,6 +181,7 @@ func (l *LiveReader) Summary() diagnosis.Source {
 	src.Format, src.Wrapper = l.assembler.dominantFormat()
 	src.Streams = l.assembler.pieces.summarize()
 	src.Host = l.assembler.onlyStreamName()
+	src.Unfamiliar = l.assembler.writers.unfamiliar()
 	l.assembler.times.writeTo(&src)
 	return src
 }

@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"slices"
 	"sync"
 
 	"zlog/internal/data/event"
@@ -9,13 +10,18 @@ import (
 // Owners decides which writers in an input are OpenZiti's. The line that shows it may be a writer's last, or be in
 // another file, so the first reading is provisional; see Settle. Sources may be read concurrently.
 type Owners struct {
-	// Wants reports whether a line of another program counts nevertheless. It may be nil, and may be called
+	// Wants reports whether a record of another program counts nevertheless. It may be nil, and may be called
 	// concurrently.
 	Wants func(*event.Event) bool
+	// NewSignReader returns a function that tells what the rules make of a record in one source. It may be nil.
+	NewSignReader func() func(*event.Event) event.Sign
+	// Expected lists the files, containers and pods that count unless they are a common program's.
+	Expected []string
 
 	mu      sync.Mutex
 	seen    []*writer
 	settled map[writerKey]ownership
+	common  map[writerKey]bool // the writers whose names or lines show a common program
 }
 
 // ownership says whose a writer is.
@@ -33,14 +39,21 @@ const maxPastedRecords = 20
 // Settle decides about every writer that has been read, and reports whether any of their lines were treated otherwise.
 // If so, the input should be read again. No source may be read during the call.
 func (o *Owners) Settle() (changed bool) {
+	o.common = map[writerKey]bool{}
+	for _, w := range o.seen {
+		o.common[w.writerKey] = o.common[w.writerKey] || w.isCommon
+	}
+
 	o.settled = map[writerKey]ownership{}
 	hasZitiLog := false
 	for _, w := range o.seen {
-		if w.owner == ownedByZiti {
+		w.isCommon = o.common[w.writerKey]
+		if w.owner == ownedByZiti || w.isChosenSDKLog() {
 			o.settled[w.writerKey] = ownedByZiti
-			hasZitiLog = hasZitiLog || w.hasRecords
 		}
+		hasZitiLog = hasZitiLog || w.owner == ownedByZiti && w.hasRecords
 	}
+
 	for _, w := range o.seen {
 		switch {
 		case o.settled[w.writerKey] == ownedByZiti:
@@ -70,18 +83,28 @@ func (o *Owners) LacksZiti() (lacks bool) {
 // isOtherIfUnproven reports whether w is another program, given that none of its lines shows OpenZiti. A file that was
 // not understood may be OpenZiti's, and so may a paste.
 func (w *writer) isOtherIfUnproven() bool {
-	// Many pods have a container named "controller", so a container counts by the name of its pod or service.
-	name := w.name
-	if w.kind == containerWriter {
-		name = w.place
-	}
-	if isRoleName(name) {
+	if w.hasRoleName() {
 		return false
 	}
 	if w.kind != fileWriter || w.isCommon {
 		return true
 	}
 	return w.records > maxPastedRecords && w.records*2 > w.assumed
+}
+
+// isChosenSDKLog reports whether the user named the file of w, and it has an error that the Go SDK logs. The name alone
+// is not enough, because a shell's glob names the logs of all programs.
+func (w *writer) isChosenSDKLog() bool { return w.isChosen && !w.isCommon && w.failures.ofSDK > 0 }
+
+// expects reports whether Expected names w. o may be nil.
+func (o *Owners) expects(w *writer) bool {
+	if o == nil || w.isCommon {
+		return false
+	}
+	return slices.ContainsFunc(o.Expected, func(name string) bool {
+		_, stem := logStem(name)
+		return w.kind == fileWriter && w.name == stem || w.kind == containerWriter && w.place == name
+	})
 }
 
 // add registers the writers of a source that has been read.

@@ -164,6 +164,11 @@ func (st *stream) fillEvent(ev *event.Event, source string, reuseBuffers bool) {
 	} else {
 		ev.Text = string(st.text)
 	}
+	st.parse(ev)
+}
+
+// parse fills in ev from its text, which is that of the held record.
+func (st *stream) parse(ev *event.Event) {
 	if st.format != nil {
 		st.format.Parse(ev, ev.Text)
 	} else {

@@ -24,7 +24,9 @@ var writersYAML []byte
 type writerSigns struct {
 	Own, Locations, Terms, Roles, Supervisors, Others []string
 
-	SystemFiles []string `yaml:"system-files"`
+	OtherLocations []string `yaml:"other-locations"`
+	SharedFrames   []string `yaml:"shared-frames"`
+	SystemFiles    []string `yaml:"system-files"`
 }
 
 var loadWriterSigns = sync.OnceValue(func() (signs *writerSigns) {
@@ -46,7 +48,12 @@ func isZitiName(name string) bool {
 
 // isRoleName reports whether a name is like ctrl2 or router-1.
 func isRoleName(name string) bool {
-	return slices.Contains(loadWriterSigns().Roles, strings.TrimRight(strings.ToLower(name), "-_0123456789"))
+	return slices.Contains(loadWriterSigns().Roles, withoutNumber(name))
+}
+
+// withoutNumber returns a name in lower case, and without a final number such as that of a replica.
+func withoutNumber(name string) string {
+	return strings.TrimRight(strings.ToLower(name), "-_0123456789")
 }
 
 func isSupervisorName(name string) bool {
@@ -54,7 +61,20 @@ func isSupervisorName(name string) bool {
 }
 
 func isCommonProgramName(name string) bool {
-	return slices.Contains(loadWriterSigns().Others, strings.ToLower(name))
+	others := loadWriterSigns().Others
+	return slices.Contains(others, strings.ToLower(name)) || slices.Contains(others, withoutNumber(name))
+}
+
+func hasZitiLocation(text string) bool {
+	return containsAny(strings.ToLower(text), loadWriterSigns().Locations)
+}
+
+// isZitiRecord reports whether an OpenZiti program wrote a record. Unlike a mention, a location in JSON shows that.
+func isZitiRecord(p []byte, s *lineShape) bool {
+	if s.kind != kindJSON && s.kind != kindText {
+		return false
+	}
+	return hasZitiFormat(p, s) || s.format == formatSlogJSON && hasZitiLocation(unsafeString(p))
 }
 
 // hasZitiFormat reports whether a record is in a format that only OpenZiti writes.

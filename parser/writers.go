@@ -29,17 +29,30 @@ type writerKey struct {
 	place, name string
 }
 
+// namesCommonProgram reports whether k has the name of a common program, or is a file in its directory.
+func (k writerKey) namesCommonProgram() bool {
+	isComposeService := k.kind == containerWriter && k.name == ""
+	if k.kind == fileWriter || isComposeService {
+		return isCommonProgramName(k.name) || isCommonProgramName(path.Base(k.place))
+	}
+	return isCommonProgramName(k.name)
+}
+
 // A writer is a program whose lines either count or are ignored.
 type writer struct {
 	writerKey
 	owner        ownership
 	isSupervisor bool // see writers.yaml
 	isCommon     bool // likewise
+	isChosen     bool // it is a file that the user named, or that counted when a bundle was made
 	hasRecords   bool // one of its records counted
 
 	// These count the lines before it was known to be OpenZiti's.
 	ignored, assumed int
 	records          int // among the assumed lines
+	failures         failureCounts
+
+	record *ignoredRecord // nil until it is needed
 }
 
 // writerSet holds the writers of one source.
@@ -49,6 +62,9 @@ type writerSet struct {
 	all    map[writerKey]*writer
 	file   *writer
 	units  []string // the systemd units that the writers of OpenZiti may run as, whatever they are named
+
+	readSign func(*event.Event) event.Sign // from Owners.NewSignReader; nil until it is needed
+	parsed   event.Event                   // see parseLine
 
 	last      *writer // of the last line that named one
 	lastIdent []byte
@@ -79,12 +95,13 @@ func (ws *writerSet) open(key writerKey, unit string) *writer {
 	}
 	ws.all[key] = w
 	w.isSupervisor = key.kind == taggedWriter && isSupervisorName(key.name)
-	w.isCommon = isCommonProgramName(key.name) || key.kind == fileWriter && isCommonProgramName(path.Base(key.place))
+	w.isCommon = key.namesCommonProgram()
 	if ws.owners != nil {
 		w.owner = ws.owners.settled[key]
+		w.isCommon = w.isCommon || ws.owners.common[key]
 	}
 	isInZitiPod := key.kind == containerWriter && !w.isCommon && isZitiName(key.place)
-	if w.owner == ownedByZiti || isZitiName(key.name) || isZitiName(unit) || isInZitiPod {
+	if w.owner == ownedByZiti || isZitiName(key.name) || isZitiName(unit) || isInZitiPod || ws.owners.expects(w) {
 		ws.claim(w, unit)
 	}
 	return w
@@ -148,7 +165,15 @@ func (ws *writerSet) continuesLast(p []byte, line int) bool {
 	return ws.last.kind == unitWriter && unitField().Match(p) // a field of systemctl status need not be indented
 }
 
-// isProvenBy reports whether a line shows that w is, wraps or embeds an OpenZiti program.
+// relayedBy returns the writer of the OpenZiti records that a supervisor passes on under its own tag, as dockerd does.
+func (ws *writerSet) relayedBy(supervisor *writer) *writer {
+	w := ws.open(writerKey{containerWriter, supervisor.place, supervisor.name}, "")
+	ws.claim(w, "")
+	return w
+}
+
+// isProvenBy reports whether the format or the words of a line show that w is, wraps or embeds an OpenZiti program. If
+// they show a common program instead, it notes that.
 func (w *writer) isProvenBy(p []byte, s *lineShape) bool {
 	if w.isSupervisor {
 		return false
@@ -168,10 +193,22 @@ func (w *writer) isProvenBy(p []byte, s *lineShape) bool {
 		return true
 	case w.isCommon:
 		return false
+	case containsAny(text, signs.OtherLocations):
+		w.isCommon = true
+		return false
 	case (w.kind == fileWriter || w.kind == unitWriter) && containsAny(text, zitiProgramNames()):
 		return true
 	}
 	return containsAny(text, signs.Terms)
+}
+
+// hasRoleName reports whether w is named like ctrl2 or router-1.
+func (w *writer) hasRoleName() bool {
+	// Many pods have a container named "controller", so a container counts by the name of its pod or service.
+	if w.kind == containerWriter {
+		return isRoleName(w.place)
+	}
+	return isRoleName(w.name)
 }
 
 // assumesZiti reports whether a line counts although nothing has shown its writer to be OpenZiti's yet.
@@ -179,15 +216,15 @@ func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, s *lineSha
 	switch {
 	case w.owner == ownedByOther, w.kind == unitWriter, w.kind == logcatWriter:
 		return false
-	case w.kind == fileWriter:
-		return true
+	case w.kind == fileWriter: // no second reading would take back the lines of a live vault.log
+		return !w.isCommon || !a.writers.isLive || w.hasRoleName()
 	case a.writers.owners == nil:
 		return s.kind != kindUnknown || w.hasRecords || !bytes.HasSuffix(line.ident, []byte("]"))
 	case w.isSupervisor, w.isCommon:
 		return false
 	case w.kind == containerWriter:
 		return true
-	case a.writers.isLive && len(a.writers.units) > 0:
+	case a.writers.isLive && len(a.writers.units) > 0 && !w.hasRoleName():
 		return false
 	}
 	return s.kind > kindBlank || line.partial || w.hasRecords
@@ -195,31 +232,65 @@ func (a *recordAssembler) assumesZiti(w *writer, line *unwrappedLine, s *lineSha
 
 // ignores reports whether a line of w is another program's and, if so, counts it.
 func (a *recordAssembler) ignores(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) bool {
-	if w.owner == undecided && w.isProvenBy(line.payload, s) {
+	if w.isSupervisor && isZitiRecord(line.payload, s) {
+		w = a.writers.relayedBy(w)
+	}
+	sign := event.NoSign
+	if w.owner != ownedByZiti {
+		sign = a.signOf(w, line, s, m)
+	}
+	if sign == event.ProofOfZiti && w.owner == undecided {
 		a.writers.claim(w, line.unit)
 	}
+	isInWantedRecord := w.record != nil && a.continuesWantedRecord(w, line, s, m)
+
 	switch {
 	case w.owner == ownedByZiti:
 		if w.kind == unitWriter && bytes.Contains(line.payload, []byte("Active: active (running)")) {
 			a.source.UnitRunning = true
 		}
-	case m.described, a.isAboutZiti(w, line.payload, s):
+	case isInWantedRecord, m.described, a.isAboutZiti(w, line.payload, s):
 		return false
 	case a.assumesZiti(w, line, s):
 		if w.assumed++; s.kind == kindJSON || s.kind == kindText || a.wrapper == wrapCRI || a.wrapper == wrapDocker {
 			w.records++
 		}
+		w.failures.add(sign)
 	case a.isWantedAnyway(line, s, m):
+		w.keepWanted(line, s, m)
 	default:
-		w.ignored++
-		a.properties.lines = 0 // those are recounted as if they were unparsed
-		if a.source.Ignored++; !a.writers.isLive {
-			a.source.IgnoredLines.Add(m.line, m.lines)
-		}
+		a.ignore(w, line, s, m)
+		w.noteIgnoredFailure(sign, line.payload)
 		return true
 	}
 	w.hasRecords = w.hasRecords || s.kind > kindBlank
 	return false
+}
+
+// ignore counts a line as another program's.
+func (a *recordAssembler) ignore(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) {
+	w.ignored++
+	a.source.Ignored++
+	if !a.writers.isLive {
+		a.source.IgnoredLines.Add(m.line, m.lines)
+	}
+	a.properties.lines = 0 // those are recounted as if they were unparsed
+	a.keepIgnored(w, line, s, m)
+}
+
+// signOf returns what a line shows about its writer, who is not known to be OpenZiti's.
+func (a *recordAssembler) signOf(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) event.Sign {
+	if w.owner == undecided && w.isProvenBy(line.payload, s) {
+		return event.ProofOfZiti
+	}
+	ws := &a.writers
+	if ws.owners == nil || ws.owners.NewSignReader == nil || !w.isUnfamiliar() || !mayMatchRule(line, s, m) {
+		return event.NoSign
+	}
+	if ws.readSign == nil {
+		ws.readSign = ws.owners.NewSignReader()
+	}
+	return ws.readSign(a.parseLine(line, s))
 }
 
 // isAboutZiti reports whether a line is what a supervisor or a script says about an OpenZiti program.
@@ -239,22 +310,37 @@ func (a *recordAssembler) isAboutZiti(w *writer, p []byte, s *lineShape) bool {
 // isWantedAnyway asks Owners.Wants about a line of another program.
 func (a *recordAssembler) isWantedAnyway(line *unwrappedLine, s *lineShape, m *lineInfo) bool {
 	owners := a.writers.owners
-	passesFilter := m.wanted || line.bypassFilter || s.unfiltered || s.kind == kindUnknown
-	if owners == nil || owners.Wants == nil || !passesFilter {
+	if owners == nil || owners.Wants == nil || !mayMatchRule(line, s, m) {
 		return false
 	}
+	return owners.Wants(a.parseLine(line, s))
+}
+
+// mayMatchRule reports whether a line passes or bypasses the filter.
+func mayMatchRule(line *unwrappedLine, s *lineShape, m *lineInfo) bool {
+	if s.kind == kindBlank || len(line.payload) == 0 {
+		return false
+	}
+	return m.wanted || line.bypassFilter || s.unfiltered || s.kind == kindUnknown || s.kind == kindDump
+}
+
+// parseLine returns one line as an event without a position or a time. The event is valid until the next call.
+func (a *recordAssembler) parseLine(line *unwrappedLine, s *lineShape) *event.Event {
 	text := unsafeString(line.payload)
-	ev := &event.Event{Text: text}
+	ev := &a.writers.parsed
+	*ev = event.Event{Text: text, Fields: ev.Fields[:0]}
 	switch s.kind {
 	case kindJSON:
 		a.json.text = a.json.text[:0]
 		a.json.parseRecord(ev)
 	case kindText:
 		s.textFormat.Parse(ev, text)
+	case kindDump:
+		parseDump(ev)
 	default:
 		ev.Msg, ev.Loose = text, true
 	}
-	return owners.Wants(ev)
+	return ev
 }
 
 // ignoresBare is ignores for a line without a wrapper.

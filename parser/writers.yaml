@@ -7,15 +7,14 @@ own: [entrypoint.bash, bootstrap.bash, browzer]
 locations: [github.com/openziti/, '@openziti/', org.openziti., ziti/controller, ziti/router/, ziti/tunnel/, ziti/ziti/,
             sdk-golang, 'ziti-sdk:', 'tunnel-sdk:', 'tunnel-cbs:', '"github.com/hashicorp/raft', file=github.com/hashicorp/raft]
 
-# Words by which an application that logs no locations shows that it uses an SDK.
+# OpenZiti's nouns, which show that an application uses an SDK even in a message that no rule has. Do not list messages
+# here: the distinctive texts of the rules show that too.
 terms: [terminator, edge router, api session, api-session, apisession, /edge/client/, /edge/management/, ziti context,
-        ziti identity, ziti service, ziti network, ziti sdk, ziti dial, dial service, "service '", no service for address,
-        load service updates, listener for service, session for service, posture check, posture response, xgress,
-        end-to-end-encrypted, browzer, any controllers, 'peer=tls:', end-to-end encrypted, bind session, dial session,
-        bind service, bind request resulted, hosting error, restart hosting, creating listener failed, edge conn id,
-        service access denied, service access lost, service list update, checking for service updates,
-        re-authenticate during, load controller information, error listing controllers, latency probe, crypto failed on,
-        ziti configuration, ziticontext, ztapi, 'the session is not authorized or the credentials are invalid']
+        ziti identity, ziti service, ziti network, ziti sdk, ziti dial, ziticontext, dial service, posture check,
+        xgress, browzer, 'peer=tls:']
+
+# Libraries that OpenZiti shares with other programs. An unfamiliar program that crashes in one may be OpenZiti's.
+shared-frames: [github.com/hashicorp/raft.]
 
 # Names of files, tags and containers, without a final number, that may well be OpenZiti's. They are never ignored.
 roles: [ctrl, controller, router, edge-router, er, tunneler]
@@ -23,11 +22,14 @@ roles: [ctrl, controller, router, edge-router, er, tunneler]
 # Programs that run or watch others. Their plain messages count if they name an OpenZiti program.
 supervisors: [systemd, init, kernel, audit, auditd, setroubleshoot, earlyoom, dockerd, containerd, crio, kubelet, k3s]
 
-# Common programs. Only a location makes their lines count. This list need not be complete: other programs are
-# ignored too, but only beside an OpenZiti log, and at the cost of reading the input twice.
+# Common programs, without a final number. Only a location makes their lines count. This list need not be complete:
+# other programs are ignored too, but only beside an OpenZiti log, and at the cost of reading the input twice.
 others: [apache2, avahi-daemon, chronyd, consul, coredns, cron, crond, dbus-daemon, dhclient, etcd, grafana, haproxy,
          httpd, istio-proxy, mariadb, mysql, mysqld, networkmanager, nginx, nomad, polkitd, postgres, postgresql, redis,
          redis-server, snapd, sshd, su, sudo, tailscaled, vault]
+
+# Loggers and packages by which Vault, Consul and Nomad are known under any name. They use the same Raft library.
+other-locations: [storage.raft, agent.server.raft, nomad.raft, hashicorp/vault/physical/, hashicorp/consul/agent/]
 
 # Files of /var/log that are skipped in directories and archives. Names that a user might choose count only there.
 system-files: ['apt/{eipp,history,term}.log*', '{dpkg,alternatives,fontconfig,yum,hawkey,cloud-init}.log*',

@@ -189,6 +189,10 @@ func (t *Text) pack(p *packer) {
 	p.writeInt(len(t.anchor))
 	p.writeBool(t.AtEnd)
 	p.writeBool(t.Generic)
+	p.writeBool(t.Distinctive != nil)
+	if t.Distinctive != nil {
+		p.writeBool(*t.Distinctive)
+	}
 }
 
 func (t *Text) unpack(u *unpacker) {
@@ -199,6 +203,9 @@ func (t *Text) unpack(u *unpacker) {
 	at := u.readInt()
 	t.anchor = t.Text[at : at+u.readInt()]
 	t.AtEnd, t.Generic = u.readBool(), u.readBool()
+	if isStated := u.readBool(); isStated {
+		t.Distinctive = new(u.readBool())
+	}
 }
 
 func (c *Condition) pack(p *packer) {

@@ -20,6 +20,8 @@ type Text struct {
 	Generic bool   `yaml:"generic,weak"` // match only if no other text does
 	Quote   string `yaml:"quote"`        // the name by which other rules quote it; its wordings share one
 
+	Distinctive *bool `yaml:"distinctive"` // whether only OpenZiti logs it; see isDistinctive for the default
+
 	Values []string `yaml:"values"` // the placeholders that its verbs fill, in order
 
 	anchor string // the substring by which the messageIndex finds it; "" if not yet chosen

@@ -41,7 +41,7 @@ signatures:
     title: SDK sessions are rejected after a controller certificate renewal
     program: sdk
     texts:
-      - public key not found
+      - {text: public key not found, distinctive: false}
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting applications retry without backoff.

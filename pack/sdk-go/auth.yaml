@@ -12,12 +12,12 @@ signatures:
       - {text: failed to authenticate, file: sdk-golang/ziti/ziti.go, level: error}
       - {text: failed to authenticate, file: ziti/tunnel/root.go, level: error}
       - 'no apiSession, authentication attempt failed: %s' # sdk-golang/ziti/ziti.go
-      - 'failed to get service: %s' # sdk-golang/ziti/ziti.go
+      - {text: 'failed to get service: %s', distinctive: false} # sdk-golang/ziti/ziti.go
       - could not refresh api session, current api session is nil, authenticating # sdk-golang/ziti/ziti.go, from 0.23.38
       - unable to re-authenticate during service list refresh # sdk-golang/ziti/ziti.go, from 1.2.0
       - unable to re-authenticate during services refresh # sdk-golang/ziti/ziti.go, from 0.20.145
       - unable to re-authenticate during service refresh # sdk-golang/ziti/ziti.go, from 0.20.145
-      - failure to post auth %s # sdk-golang/ziti/edge/api/client.go, older releases
+      - {text: 'failure to post auth %s', distinctive: false} # sdk-golang/ziti/edge/api/client.go, older releases
       - unable to re-authenticate during session refresh # sdk-golang/ziti/ziti.go, older releases
     capture: [error]
     harmless-note: A few failures are expected while controllers restart or after sleep.
@@ -89,7 +89,7 @@ signatures:
     program: sdk
     operation: authenticate
     texts:
-      - 'failed to initiate authorization flow: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
+      - {text: 'failed to initiate authorization flow: %s', distinctive: false} # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
       - 'authentication request start failed with status %s, either a misconfigured request was sent or the expected redirect URL (%s) is not allowed: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
     capture: [error]
     meaning: The controller advertises OIDC, but the authorization request failed or was rejected.
@@ -150,7 +150,7 @@ signatures:
       - failed to load service updates # sdk-golang/ziti/ziti.go
       - controller unavailable checking for service updates, will retry # sdk-golang/ziti/ziti.go, from 1.5.2
       - failed to check if service list update is available # sdk-golang/ziti/ziti.go
-      - failed to refresh session for %s # sdk-golang/ziti/ziti.go
+      - {text: 'failed to refresh session for %s', distinctive: false} # sdk-golang/ziti/ziti.go
       - failed to refresh edge routers for service %s # sdk-golang/ziti/ziti.go, from 2.0.0-pre1
       - failed to refresh services after push unsubscribe # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
       - failed to load controller information, trying again in 5s # sdk-golang/edge-apis/client_edge_client.go, from 1.4.0
@@ -224,7 +224,7 @@ signatures:
     texts:
       - {text: 'unable to refresh apiSession, error type %s, will retry', level: info} # sdk-golang/ziti/ziti.go, from 1.2.0
       - {text: 'unable to refresh apiSession, will retry', level: info} # sdk-golang/ziti/ziti.go, until 1.1.2
-      - 'session is invalid, trying to login again: %s' # sdk-golang/ziti/edge/api/client.go, older releases
+      - {text: 'session is invalid, trying to login again: %s', distinctive: false} # sdk-golang/ziti/edge/api/client.go, older releases
       - 'failed to get current apiSession %s, trying to login again' # sdk-golang/ziti/ziti.go, until 0.14
       - 'could not re-authenticate, session lost' # tunnel, until 0.15
       - 'could not refresh apiSession: %s' # sdk-golang/ziti/ziti.go

@@ -12,7 +12,7 @@ signatures:
       - service not available for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - {text: "service '%s' not found", values: [service]} # sdk-golang/ziti/ziti.go, until 1.9.0
       - service '%s' not found in ziti network # sdk-golang/ziti/ziti.go, from 0.21.2
-      - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
+      - {text: 'service %s not found', distinctive: false} # sdk-golang/ziti/ziti.go, from 1.2.8
     unless:
       - {text: error creating circuit} # a router's listener, which needs no policy
       - {msg: {prefix: failure creating Bind session}} # see go-hosted-service-gone
@@ -93,7 +93,7 @@ signatures:
     program: sdk
     operation: dial a service
     texts:
-      - access denied for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
+      - {text: access denied for service, distinctive: false} # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - posture check failed for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - session invalid for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
     capture:
@@ -235,7 +235,7 @@ signatures:
     program: sdk
     operation: dial a service
     texts:
-      - failed to parse url[%s] # sdk-golang/ziti/ziti.go
+      - {text: 'failed to parse url[%s]', distinctive: false} # sdk-golang/ziti/ziti.go
       - {text: 'address (ws%s) not parsed', file: ziti/ziti.go, generic: true} # unsupported, and not malformed
     capture: [router, error]
     harmless-note: This is harmless if the client connects through another URL or router.

@@ -104,8 +104,8 @@ signatures:
       - 'router reported hosting error: %s' # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
       - failed to bind # sdk-golang/ziti/edge/network/hosting_conn.go
       - 'bind request resulted in disconnect. msg: (%s)' # sdk-golang/ziti/edge/network/hosting_conn.go
-      - 'unexpected response to connect attempt: %s' # sdk-golang/ziti/edge/network/hosting_conn.go
-      - failed to establish listener # sdk-golang/ziti/edge/network/factory.go, from 0.20.139
+      - {text: 'unexpected response to connect attempt: %s', distinctive: false} # sdk-golang/ziti/edge/network/hosting_conn.go
+      - {text: failed to establish listener, distinctive: false} # sdk-golang/ziti/edge/network/factory.go, from 0.20.139
       - listener was not established in time, closing # sdk-golang/ziti/edge/network/listener.go, from 1.5.2
       - {text: router indicated need to restart hosting, level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
     capture: [service, serviceName, router, routerName, connId, errorCode, retryHint, error]
@@ -227,9 +227,9 @@ signatures:
       - failed to construct child connection # sdk-golang/ziti/edge/network/hosting_conn.go, from 2.0.0-pre1
       - invalid conn id, already in use # sdk-golang/ziti/edge/network/hosting_conn.go
       - failed to establish crypto session # sdk-golang/ziti/edge/network/hosting_conn.go
-      - failed to start connection # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
+      - {text: failed to start connection, distinctive: false} # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
       - invalid connection id, already in use # sdk-golang/ziti/edge/network/hosting_conn.go, from 1.4.0
-      - Failed to establish connection # sdk-golang/ziti/edge/network/conn_legacy.go
+      - {text: Failed to establish connection, distinctive: false} # sdk-golang/ziti/edge/network/conn_legacy.go
       - no listener for conn id [%s] # sdk-golang/ziti/edge/msg_mux.go, from 2.0.0-pre4
       - {text: "listener not found", file: sdk-golang/ziti/edge/impl/conn.go} # older releases
       - failed to start flow control # sdk-golang/ziti/edge/network/hosting_conn.go, older releases

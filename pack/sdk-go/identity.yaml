@@ -9,9 +9,9 @@ signatures:
     symptom: true
     operation: enroll an identity
     texts:
-      - 'enroll error: %s - code: %s - message: %s' # sdk-golang/ziti/enroll/enroll.go
+      - {text: 'enroll error: %s - code: %s - message: %s', distinctive: true} # sdk-golang/ziti/enroll/enroll.go
       - 'enroll error: %s: %s' # sdk-golang/ziti/enroll/enroll.go
-      - 'unable to enroll after fetching server certs: %s' # sdk-golang/ziti/enroll/enroll.go
+      - {text: 'unable to enroll after fetching server certs: %s', distinctive: true} # sdk-golang/ziti/enroll/enroll.go
     meaning: The enrollment request failed with the logged error.
     causes:
       - id: enrollment-expired
@@ -40,8 +40,8 @@ signatures:
     severity: error
     operation: enroll an identity
     texts:
-      - 'could not validate token, issuer [%s] is not a valid url' # sdk-golang/ziti/enroll/enroll.go
-      - enrollment method '%s' is not supported # sdk-golang/ziti/enroll/enroll.go
+      - {text: 'could not validate token, issuer [%s] is not a valid url', distinctive: true} # sdk-golang/ziti/enroll/enroll.go
+      - {text: "enrollment method '%s' is not supported", distinctive: true} # sdk-golang/ziti/enroll/enroll.go
       - 'specified key is a directory (%s)' # sdk-golang/ziti/enroll/enroll.go
     meaning: Enrollment stopped before the token was used.
     causes:
@@ -75,7 +75,7 @@ signatures:
     program: sdk
     operation: load an identity
     texts:
-      - {text: 'config file (%s) is not found', values: [path]} # sdk-golang/ziti/config.go
+      - {text: 'config file (%s) is not found', values: [path], distinctive: false} # sdk-golang/ziti/config.go
       - could not parse ZtAPI from configuration as URI # sdk-golang/ziti/contexts.go
     meaning: >-
       The configured path does not contain a valid, enrolled identity file. The SDK also reports an unreadable file as
@@ -105,9 +105,9 @@ signatures:
       - 'failed to establish api session (%s)' # sdk-golang/ziti/ziti.go
       - 'unable to establish API session (%s)' # sdk-golang/ziti/ziti.go
       - 'authentication failed, expected a 302, got %s' # sdk-golang/edge-apis/clients_shared.go
-      - 'failed to exchange authorization code' # sdk-golang/edge-apis/clients_shared.go
-      - 'token exchange failed with status %s' # sdk-golang/edge-apis/clients_shared.go
-      - 'failed to refresh services: %s' # sdk-golang/ziti/ziti.go
+      - {text: 'failed to exchange authorization code', distinctive: false} # sdk-golang/edge-apis/clients_shared.go
+      - {text: 'token exchange failed with status %s', distinctive: false} # sdk-golang/edge-apis/clients_shared.go
+      - {text: 'failed to refresh services: %s', distinctive: false} # sdk-golang/ziti/ziti.go
     capture: [error]
     retried: {once: true}
     meaning: The controller rejected the identity or was unreachable.
@@ -150,11 +150,11 @@ signatures:
     operation: complete MFA
     texts:
       - timeout waiting for totp code provider # sdk-golang/edge-apis/clients_shared.go
-      - 'error getting totp code: %s' # sdk-golang/edge-apis/totp.go
+      - {text: 'error getting totp code: %s', distinctive: false} # sdk-golang/edge-apis/totp.go
       - 'could not request totp token: %s' # sdk-golang/ziti/client.go
       - 'unexpected response code %s from TOTP verification' # sdk-golang/edge-apis/clients_shared.go
-      - 'totp enrollment start failed' # sdk-golang/edge-apis/clients_shared.go
-      - 'totp enrollment verification failed' # sdk-golang/edge-apis/clients_shared.go
+      - {text: 'totp enrollment start failed', distinctive: false} # sdk-golang/edge-apis/clients_shared.go
+      - {text: 'totp enrollment verification failed', distinctive: false} # sdk-golang/edge-apis/clients_shared.go
     meaning: An auth policy or posture check requires MFA, but no code was entered or it could not be verified.
     causes:
       - cause: The application runs unattended, with no user to enter a code.
@@ -238,7 +238,7 @@ signatures:
     program: sdk
     operation: complete a posture check
     texts:
-      - 'could not read process executable file: %s' # sdk-golang/ziti/edge/posture/process_notjs.go
+      - {text: 'could not read process executable file: %s', distinctive: false} # sdk-golang/ziti/edge/posture/process_notjs.go
       - 'could not read process signatures: %s' # sdk-golang/ziti/edge/posture/process_notjs.go
       - total processes found was zero, this is unexpected # sdk-golang/ziti/edge/posture/process_notjs.go
     meaning: >-
@@ -356,11 +356,11 @@ signatures:
     program: sdk
     operation: load an identity
     texts:
-      - {text: "failed to load config from file '%s'", values: [file]} # sdk-golang/ziti/collection.go, from 0.20.7
+      - {text: "failed to load config from file '%s'", values: [file], distinctive: false} # sdk-golang/ziti/collection.go, from 0.20.7
       - {text: "failed to create context from '%s'", values: [file]} # sdk-golang/ziti/collection.go, from 0.20.7
       - {text: 'failed to load ziti configuration from %s: %s', values: [file, _]} # ziti/tunnel/root.go
       - could not create ziti sdk context # ziti/tunnel/root.go
-      - 'failed to scan directory %s: %s' # ziti/tunnel/root.go
+      - {text: 'failed to scan directory %s: %s', distinctive: false} # ziti/tunnel/root.go
     capture: [error]
     meaning: >-
       `ziti tunnel` exits, taking all of its other identities offline. An application that loads identities from an
@@ -421,7 +421,7 @@ signatures:
     program: sdk
     operation: enroll an identity
     texts:
-      - could not parse issuer as URL # sdk-golang/ziti/token.go
+      - {text: could not parse issuer as URL, distinctive: false} # sdk-golang/ziti/token.go
       - 'could not parse url root: %s' # sdk-golang/ziti/enroll/enroll.go
       - could not parse certificates. no certificates added from %s # sdk-golang/ziti/enroll/enroll.go
       - could not parse base url to retrieve CA store # sdk-golang/ziti/enroll/enroll.go, older releases

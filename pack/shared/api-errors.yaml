@@ -10,7 +10,7 @@ signatures:
     operation: authenticate
     symptom: true
     texts:
-      - {text: The authentication request failed, generic: true} # controller/apierror/messages.go
+      - {text: The authentication request failed, generic: true, distinctive: true} # controller/apierror/messages.go
     harmless-note: One occurrence is expected during re-authentication.
     harmless:
       - {after: [cli-login-refused, cli-session-over], within: 1s} # the CLI prints the response after its own error
@@ -62,8 +62,8 @@ signatures:
     operation: call the controller's API
     symptom: true
     texts:
-      - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true} # foundation/errorz/messages.go
-      - {text: '[GET /controllers][401] listControllersUnauthorized', generic: true} # edge-api, rest_client_api_client
+      - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true, distinctive: true} # foundation/errorz/messages.go
+      - {text: '[GET /controllers][401] listControllersUnauthorized', generic: true, distinctive: true} # edge-api, rest_client_api_client
     harmless-note: One occurrence is expected when an API session expires, provided that the client re-authenticates.
     harmless:
       - {after: [cli-login-refused, cli-session-over], within: 1s} # the CLI prints the response after its own error

@@ -1,5 +1,7 @@
 package diagnosis
 
+import "slices"
+
 // LineSet is a set of line numbers, with one bit for each.
 type LineSet []uint64
 
@@ -13,9 +15,29 @@ func (s *LineSet) Add(first, n int) {
 	}
 }
 
+// Remove removes n lines, starting with first.
+func (s LineSet) Remove(first, n int) {
+	for line := first; line < first+n && line/64 < len(s); line++ {
+		s[line/64] &^= 1 << (line % 64)
+	}
+}
+
 // Has reports whether line is in s.
 func (s LineSet) Has(line int) bool {
 	return line >= 0 && line/64 < len(s) && s[line/64]&(1<<(line%64)) != 0
+}
+
+// UnfamiliarWriter is a program that zlog does not know and has ignored, although rules match its errors.
+type UnfamiliarWriter struct {
+	Name   string `json:"name"`   // its syslog tag, container or pod; "" for the source itself
+	Errors int    `json:"errors"` // the warnings, errors and crashes that rules match
+	// MayBeZiti is set if it repeats an error of the Go SDK, or crashed in a library that OpenZiti uses.
+	MayBeZiti bool `json:"may_be_openziti"`
+}
+
+// HasPossibleZitiWriter reports whether an ignored program may be, or embed, an OpenZiti program.
+func (s *Source) HasPossibleZitiWriter() bool {
+	return slices.ContainsFunc(s.Unfamiliar, func(w UnfamiliarWriter) bool { return w.MayBeZiti })
 }
 
 // OwnLines returns the number of lines that are not other programs'.

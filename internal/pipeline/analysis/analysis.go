@@ -48,6 +48,8 @@ type Analyzer struct {
 	Accepted     *diagnosis.Accepted // findings accepted by .zlogignore and --baseline; may be nil
 	NoIgnore     bool                // show the findings that files in the working directory hide
 
+	Earlier *diagnosis.Result // the report that the result will be compared with; may be nil
+
 	Progress func(name string, bytes int64) // may be called concurrently
 	IsCopy   func(name string) bool         // reports whether zlog wrote the file; may be nil
 	Store    *StoreHooks                    // set if the sources come from a log store

@@ -82,6 +82,18 @@ func (sess *Session) otherProgramCaveats() []diagnosis.Unassessed {
 	}}
 }
 
+// ignoredWriterCaveats reports that an ignored program may be OpenZiti's. The sources name it.
+func ignoredWriterCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
+	if !slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.HasPossibleZitiWriter() }) {
+		return nil
+	}
+	return []diagnosis.Unassessed{{
+		ID:     diagnosis.WriterIgnored,
+		Reason: "an ignored program logged errors that OpenZiti logs too",
+		Need:   "a separate run on the log of the ignored program",
+	}}
+}
+
 // droppedLineCaveats returns a limitation for each notice in which a log collector says that it dropped lines.
 func droppedLineCaveats(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed

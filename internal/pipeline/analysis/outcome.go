@@ -136,7 +136,8 @@ func (sess *Session) addSourcesAndLimitations(out *Outcome, missingLogs []diagno
 	res.NotAssessable = slices.Concat(mostlyUnparsedCaveats(res.Sources), res.NotAssessable, missingLogs, filtered,
 		sess.collectionFailures(), stored, sess.overlaps.Uncertain, out.History.Coverage.InputCaveats(res.Diagnoses),
 		droppedLineCaveats(res.Sources), sess.unobservedCaveats(out.History.Set),
-		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources), sess.otherProgramCaveats())
+		newerVersionCaveats(res.Nodes), sess.unconfirmedCommandCaveats(res.Sources), sess.otherProgramCaveats(),
+		ignoredWriterCaveats(res.Sources))
 	sess.reportSkipped(out)
 }
 

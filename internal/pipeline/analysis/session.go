@@ -112,11 +112,6 @@ func (a *Analyzer) newSingleSession(s settled) *Session {
 	return r
 }
 
-// newOwners returns Owners that keep the lines of other programs for which the user has rules.
-func (a *Analyzer) newOwners() *parser.Owners {
-	return &parser.Owners{Wants: a.Rules.UserRuleFilter()}
-}
-
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
 func (sess *Session) newEventHandler(matcher *rules.Matcher) func(*event.Event) {
 	set := sess.analyzer.Rules

@@ -53,6 +53,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 		a.Explanation = "No problems were found in the rest."
 	case r.Reason == diagnosis.TooShort || r.Reason == diagnosis.OnlyWarnings:
 		a.Headline, a.Explanation = excerptHeadline(r), describeHarmlessMessages(r)
+	case r.HasLimitation(diagnosis.WriterIgnored):
+		a.Headline = "Not enough data: " + unfamiliarNames(r, true) + " may use OpenZiti"
+		a.Explanation = "No problems were found in the other logs."
 	default:
 		a.Headline = "Not enough data to rule out a problem"
 	}

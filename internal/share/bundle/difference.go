@@ -12,7 +12,10 @@ import (
 // returns "" if they agree. Names are not compared, because only one side has aliases.
 func describeDifference(want *diagnosis.Result, wantDials []string, recipient *analysis.Outcome) string {
 	got := recipient.Result
-	if want.Verdict != got.Verdict {
+	// The lines of an ignored program are not shared, so the doubt that they raise cannot be reproduced.
+	lacksIgnoredLines := got.Verdict == diagnosis.Healthy && want.Verdict == diagnosis.NotAssessable &&
+		want.HasLimitation(diagnosis.WriterIgnored)
+	if want.Verdict != got.Verdict && !lacksIgnoredLines {
 		return fmt.Sprintf("%s instead of %s", got.Verdict, want.Verdict)
 	}
 	if diff := DescribeFindingDifference(want, got); diff != "" {

@@ -85,7 +85,8 @@ func verdictReason(r *diagnosis.Result) diagnosis.Reason {
 	case r.HasLimitation(diagnosis.WarningsOnly):
 		return diagnosis.OnlyWarnings
 	case r.HasLimitation(diagnosis.NotCollected), r.HasLimitation(diagnosis.LinesMixed),
-		r.HasLimitation(diagnosis.Unobserved), r.HasLimitation(diagnosis.NoZitiLines):
+		r.HasLimitation(diagnosis.Unobserved), r.HasLimitation(diagnosis.NoZitiLines),
+		r.HasLimitation(diagnosis.WriterIgnored):
 		return diagnosis.Incomplete
 	case r.CountUnexplained() > 0:
 		return diagnosis.UnknownErrors

@@ -1,0 +1,51 @@
+package analysis
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/parser"
+)
+
+// newOwners returns Owners that judge unfamiliar writers by the rules. They keep the records of other programs for
+// which the user has rules, and the writers that the earlier report cites.
+func (a *Analyzer) newOwners() *parser.Owners {
+	names, signatures := a.citedWriters()
+	return &parser.Owners{
+		Wants:         a.Rules.UserRuleFilter(),
+		NewSignReader: func() func(*event.Event) event.Sign { return a.Rules.SignReader(signatures) },
+		Expected:      names,
+	}
+}
+
+// citedWriters returns the files and nodes of the applications that the earlier findings cite. A report has no syslog
+// tags, so it also returns the signatures by which to find those writers.
+func (a *Analyzer) citedWriters() (names, signatures []string) {
+	if a.Earlier == nil {
+		return nil, nil
+	}
+	for _, d := range slices.Concat(a.Earlier.Diagnoses, a.Earlier.Inconclusive) {
+		for _, e := range d.Evidence {
+			if a.mayBeFromApplication(e) {
+				names = append(names, e.Source, e.Node)
+				signatures = append(signatures, a.Rules.AllIDs(e.Signature)...)
+			}
+		}
+	}
+	return names, signatures
+}
+
+// mayBeFromApplication reports whether the writer of a line in the earlier report could be ignored in other logs. A
+// controller, router or tunneler always shows what it is, and the user's rules apply to any writer.
+func (a *Analyzer) mayBeFromApplication(e diagnosis.Evidence) bool {
+	if sig := a.Rules.Signature(e.Signature); sig != nil && sig.IsOfGoSDK() {
+		return true // the application may share the journal of a controller
+	} else if sig != nil && !sig.IsBuiltin() {
+		return false
+	}
+	return slices.ContainsFunc(a.Earlier.Nodes, func(n diagnosis.Node) bool {
+		return n.Name == e.Node && n.Kind != diagnosis.Controller && n.Kind != diagnosis.Router &&
+			n.Kind != diagnosis.Tunneler
+	})
+}

@@ -1,0 +1,129 @@
+package parser
+
+import (
+	"bytes"
+	"strings"
+
+	"zlog/internal/data/event"
+)
+
+// maxReplayedLines is the number of lines within which an ignored record must show that it counts.
+const maxReplayedLines = 200
+
+// An ignoredRecord is the last crash dump or warning of a writer whose lines are ignored. Only a later line, such as a
+// stack frame, may show that the record counts. Its lines are therefore kept, to be replayed.
+type ignoredRecord struct {
+	assembled stream // never emits; it only joins the lines as any stream would
+	lines     []ignoredLine
+	counts    bool // the lines have been replayed
+
+	failuresBefore failureCounts // of the writer, without this record
+}
+
+// An ignoredLine is a copy of a line that was counted as ignored.
+type ignoredLine struct {
+	unwrappedLine
+	wrapper wrapperKind
+	info    lineInfo
+}
+
+// keepIgnored copies an ignored line of w if it starts or continues a record that may yet count.
+func (a *recordAssembler) keepIgnored(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) {
+	if w.record == nil || !w.record.assembled.held {
+		mayCount := s.kind == kindDump || s.kind == kindText && m.wanted
+		if !mayCount || a.writers.owners == nil || w.kind == logcatWriter {
+			return
+		}
+		w.startRecord(line, s, m)
+	}
+	if len(w.record.lines) == maxReplayedLines {
+		return
+	}
+
+	kept := ignoredLine{*line, a.wrapper, *m}
+	kept.payload = bytes.Clone(line.payload)
+	kept.stream = bytes.Clone(line.stream)
+	kept.ident = bytes.Clone(line.ident)
+	kept.unit = strings.Clone(line.unit)
+	kept.info.marks, kept.info.marksComplete = nil, false
+	w.record.lines = append(w.record.lines, kept)
+}
+
+// keepWanted makes the rest of a record count whose first line does.
+func (w *writer) keepWanted(line *unwrappedLine, s *lineShape, m *lineInfo) {
+	if s.kind == kindDump || s.kind == kindText {
+		w.startRecord(line, s, m)
+		w.record.counts = true
+	}
+}
+
+// startRecord replaces the record of w with the one that starts with line.
+func (w *writer) startRecord(line *unwrappedLine, s *lineShape, m *lineInfo) {
+	if w.record == nil {
+		w.record = &ignoredRecord{}
+	}
+	r := w.record
+	r.lines, r.counts, r.failuresBefore = r.lines[:0], false, w.failures
+	r.assembled.goroutines = goroutineCounter{}
+	r.assembled.hold(s, trimTrailingSpace(line.payload), line.ident, m)
+}
+
+// continuesWantedRecord adds a line to the ignored record of w that it continues, if any, and reports whether that
+// record counts. If this line is the first to show that, the earlier lines are replayed.
+func (a *recordAssembler) continuesWantedRecord(w *writer, line *unwrappedLine, s *lineShape, m *lineInfo) bool {
+	r := w.record
+	if r == nil || !r.assembled.held {
+		return false
+	}
+	text := trimTrailingSpace(line.payload)
+	isEmptyFragment := len(text) == 0 && s.kind == kindUnknown
+	if isEmptyFragment || !r.assembled.isContinuation(s, text, line.ident) {
+		r.assembled.held = false
+		return false
+	}
+	if r.counts || len(r.lines) == maxReplayedLines {
+		r.assembled.inStacks = r.assembled.inStacks || isGoroutineHeader(text)
+		return r.counts
+	}
+
+	r.assembled.appendLine(text, m)
+	isRelayedCrash := w.isSupervisor && r.assembled.kind == kindDump && hasZitiLocation(unsafeString(text))
+	r.counts = w.owner == ownedByZiti || isRelayedCrash || a.wantsRecord(r)
+	if r.counts {
+		a.replay(w)
+	}
+	return r.counts
+}
+
+// wantsRecord asks Owners.Wants about the lines of r so far.
+func (a *recordAssembler) wantsRecord(r *ignoredRecord) bool {
+	wants := a.writers.owners.Wants
+	if wants == nil {
+		return false
+	}
+	ev := &event.Event{Text: unsafeString(r.assembled.text)}
+	r.assembled.parse(ev)
+	return wants(ev)
+}
+
+// replay counts and processes the lines of the ignored record of w as OpenZiti's.
+func (a *recordAssembler) replay(w *writer) {
+	current := a.wrapper
+	for i := range w.record.lines {
+		line := &w.record.lines[i]
+		w.ignored--
+		a.source.Ignored--
+		a.source.IgnoredLines.Remove(line.info.line, line.info.lines)
+
+		s := a.classifier.classify(line.payload)
+		a.wrapper = line.wrapper
+		if line.wrapper == wrapNone {
+			a.addPayload(a.root, line.payload, nil, &s, timestamp{}, &line.info)
+		} else {
+			a.addOwnUnwrapped(&line.unwrappedLine, line.wrapper, &s, &line.info)
+		}
+	}
+	a.wrapper = current
+	w.hasRecords = true
+	w.failures = w.record.failuresBefore
+}
