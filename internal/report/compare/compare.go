@@ -67,23 +67,63 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 	return f
 }
 
-// currentName returns the name of an earlier node in the current logs, or "" if its log is missing. If both runs have
-// a single node and one of them has no ID, they are assumed to be the same.
+// currentName returns the name of an earlier node in the current logs, or "" if its log is missing.
 func (c *comparison) currentName(earlier *diagnosis.Node) string {
+	if c.isOnlyNodeOfBoth(earlier) {
+		return c.current.Result.Nodes[0].Name
+	}
+
 	inv := c.current.History.Inventory
-	nodes := c.current.Result.Nodes
-	singleNode := len(nodes) == 1 && len(c.earlier.Nodes) == 1
-	if singleNode && (nodes[0].ID == "" || earlier.ID == "") {
-		return nodes[0].Name
+	name := cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, ""))
+	if _, last := c.spanOf(earlier.Name); name == "" && !last.IsZero() {
+		name = earlier.Name
 	}
-	if name := cmp.Or(inv.NodeName(earlier.Name), inv.LoggedController(earlier.ID, "")); name != "" {
+	// A controller and a router on one host both take its name, and logs on standard input have none.
+	isOtherKind := func(n diagnosis.Node) bool { return n.Name == name && kindsDiffer(n.Kind, earlier.Kind) }
+	if name != "" && !slices.ContainsFunc(c.current.Result.Nodes, isOtherKind) {
 		return name
-	}
-	if _, last := c.spanOf(earlier.Name); !last.IsZero() {
-		return earlier.Name
 	}
 	return c.writerOfQuotedLine(earlier.Name)
 }
+
+// isOnlyNodeOfBoth reports whether each run has a single node, and neither their IDs nor their kinds tell them apart.
+func (c *comparison) isOnlyNodeOfBoth(earlier *diagnosis.Node) bool {
+	nodes := c.current.Result.Nodes
+	if len(nodes) != 1 || len(c.earlier.Nodes) != 1 || nodes[0].ID != "" && earlier.ID != "" {
+		return false
+	}
+	if mayBeApplication(earlier.Kind) && c.quotesGoSDK() {
+		return mayBeApplication(nodes[0].Kind)
+	}
+	return !kindsDiffer(earlier.Kind, nodes[0].Kind)
+}
+
+// quotesGoSDK reports whether the earlier report quotes a message of the Go SDK.
+func (c *comparison) quotesGoSDK() bool {
+	for i := range c.earlier.Diagnoses {
+		for _, e := range c.earlier.Diagnoses[i].Evidence {
+			if sig := c.rules.Signature(e.Signature); sig != nil && sig.IsOfGoSDK() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// kindsDiffer reports whether two logs of these kinds cannot be one node's. A tunneler passes for a client in an
+// excerpt that has only the lines of its SDK.
+func kindsDiffer(a, b diagnosis.Kind) bool {
+	embedsSDK := func(k diagnosis.Kind) bool { return k == diagnosis.Client || k == diagnosis.Tunneler }
+	if embedsSDK(a) && embedsSDK(b) {
+		return false
+	}
+	return isKnownKind(a) && isKnownKind(b) && a != b
+}
+
+// mayBeApplication reports whether a node of kind k can be an SDK application, whose lines need not show their kind.
+func mayBeApplication(k diagnosis.Kind) bool { return k == diagnosis.Client || !isKnownKind(k) }
+
+func isKnownKind(k diagnosis.Kind) bool { return k != "" && k != diagnosis.UnknownKind }
 
 // spanOf returns the times of the first and the last current line of a node. A healthy log may match no rule at all,
 // and is then known only by the name of its file.
@@ -96,11 +136,22 @@ func (c *comparison) spanOf(node string) (first, last time.Time) {
 		isSameFile := func(old diagnosis.Source) bool {
 			return old.Node == node && filepath.Base(old.Name) == filepath.Base(s.Name)
 		}
-		if s.Node == "" && s.Last.After(last) && slices.ContainsFunc(c.earlier.Sources, isSameFile) {
+		isNodesLog := s.Node == "" && slices.ContainsFunc(c.earlier.Sources, isSameFile) && c.mayHaveWritten(node, s)
+		if isNodesLog && s.Last.After(last) {
 			first, last = s.First.Time, s.Last.Time
 		}
 	}
 	return first, last
+}
+
+// mayHaveWritten reports whether the kind of an earlier node fits some lines of a current source.
+func (c *comparison) mayHaveWritten(node string, s *diagnosis.Source) bool {
+	i := slices.IndexFunc(c.earlier.Nodes, func(n diagnosis.Node) bool { return n.Name == node })
+	if i < 0 || len(s.Streams) == 0 {
+		return true
+	}
+	fits := func(stream diagnosis.Stream) bool { return !kindsDiffer(stream.Kind, c.earlier.Nodes[i].Kind) }
+	return slices.ContainsFunc(s.Streams, fits)
 }
 
 // writerOfQuotedLine returns the current node whose log has a line that the earlier report quotes from a node, or "". A
