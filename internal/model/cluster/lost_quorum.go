@@ -8,6 +8,7 @@ import (
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/effect"
+	"zlog/internal/model/process"
 	"zlog/internal/model/raftlog"
 )
 
@@ -41,9 +42,6 @@ func findLostQuorum(s *Snapshot, _ []*Status) []*Trouble {
 	if canElect && slices.ContainsFunc(t.Members, t.isSevered) { // the other side is holding an election
 		return nil
 	}
-	if s.commitsWithoutWitness(t) {
-		return nil
-	}
 	if generic.Every(t.Members, t.isSevered) {
 		t.Others = generic.Filter(voters, func(st *Status) bool { return !slices.Contains(t.Members, st) })
 	}
@@ -69,11 +67,14 @@ func (st *Status) isMissedBy(witness *Status, seesAll bool) bool {
 	return !isStarting
 }
 
-// mayHaveUnseenLeader reports whether the voters without a log may have a leader among themselves. Without a list, it
-// assumes the smallest cluster that could.
+// mayHaveUnseenLeader reports whether the voters without a log may have a leader among themselves, or with the help of
+// idle followers. Without a list, it assumes the smallest cluster that could.
 func (s *Snapshot) mayHaveUnseenLeader() bool {
 	isUnseen := func(st *Status) bool { return st.MayVote() && !st.HasLog && !st.State.IsDown() }
 	unseen := len(generic.Filter(s.Members, isUnseen))
+	if unseen > 0 {
+		unseen += len(generic.Filter(s.Members, s.mayFollowUnseenLeader))
+	}
 	possible := len(generic.Filter(s.Members, (*Status).MayVote))
 	if !s.Listed && possible == 2 {
 		unseen, possible = unseen+1, 3
@@ -81,13 +82,16 @@ func (s *Snapshot) mayHaveUnseenLeader() bool {
 	return unseen >= Quorum(possible)
 }
 
-// commitsWithoutWitness reports whether the voters that the witness of t misses have just committed an entry without
-// it. They then have a leader, even if their logs end a moment before that of the witness.
-func (s *Snapshot) commitsWithoutWitness(t *Trouble) bool {
-	wait, isWaiting := covering(t.Witness.member.leaderless, s.At)
-	isWithout := isWaiting && s.LastWrite.Sub(wait.From) > minOutage
-	isRecent := s.At.Sub(s.LastWrite) < raftlog.MaxDetectionTime
-	return isWithout && isRecent && !slices.ContainsFunc(t.Members, func(st *Status) bool { return st.State.IsDown() })
+// mayFollowUnseenLeader reports whether the silence of a voter's log may be that of an idle follower. If its leader had
+// a log too, one of the two would show what became of them.
+func (s *Snapshot) mayFollowUnseenLeader(st *Status) bool {
+	isSilent := st.HasLog && !st.LastSeen.IsZero() && !st.State.IsDown()
+	if !isSilent || !st.MayVote() || st.member.isCampaigning(s.At) {
+		return false
+	}
+	return !slices.ContainsFunc(s.Members, func(o *Status) bool {
+		return o.HasLog && o.member.periods.At(st.LastSeen.Add(-1)).Role.Name == process.Leader
+	})
 }
 
 // findUnwitnessedLoss counts the voters while no log shows one running. Both voters are killed at 10:00 and restarted

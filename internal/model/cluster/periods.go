@@ -44,7 +44,7 @@ func (r *roster) findPeriods(mb *member, times []time.Time) {
 	}
 	slices.SortFunc(times, time.Time.Compare)
 	for _, at := range slices.CompactFunc(times, time.Time.Equal) {
-		p := mb.stateAt(at)
+		p := r.stateAt(mb, at)
 		if p.From = at; p.State == diagnosis.MemberRunning && p.Role.Name == "" {
 			p.Role = r.roleAt(mb, roles, p)
 		}
@@ -61,7 +61,7 @@ func (mb *member) ownPeriods() process.Periods {
 }
 
 // stateAt returns the state of a member. Its own log comes first, and the other logs fill in what that leaves open.
-func (mb *member) stateAt(at time.Time) process.Period {
+func (r *roster) stateAt(mb *member, at time.Time) process.Period {
 	own := mb.ownPeriods().At(at)
 	switch stalls := mb.stallsAt(at); {
 	case len(stalls) > 0:
@@ -69,11 +69,11 @@ func (mb *member) stateAt(at time.Time) process.Period {
 	case own.IsProven():
 		return own
 	case own.Process == nil: // its log begins later, or was not provided
-		return mb.stateFromPeers(at)
+		return r.stateFromPeers(mb, at)
 	case !own.State.IsDown():
-		return mb.stateAfterLastLine(own, at)
+		return r.stateAfterLastLine(mb, own, at)
 	case mb.heardBetween(own.Process.Ended.At.Add(raftlog.MaxDetectionTime), at): // its log lacks a restart
-		return mb.stateFromPeers(at)
+		return r.stateFromPeers(mb, at)
 	}
 	return own
 }
@@ -85,15 +85,15 @@ func away(state diagnosis.MemberState, since time.Time, line *event.Match, l *pr
 
 // stateAfterLastLine returns the state of a member whose log has fallen silent without an exit. An idle controller logs
 // nothing, so nothing changes until a peer loses it.
-func (mb *member) stateAfterLastLine(own process.Period, at time.Time) process.Period {
+func (r *roster) stateAfterLastLine(mb *member, own process.Period, at time.Time) process.Period {
 	lost := mb.lossAfter(own.LastSeen, at)
-	if lost == nil {
+	if lost == nil || r.isMissedOnlyByMinority(mb, lost, at) {
 		return own
 	}
 	since := event.Later(lost.from, own.LastSeen)
 	switch {
 	case mb.heardBetween(since.Add(raftlog.MaxDetectionTime), at): // its log was collected early
-		return mb.stateFromPeers(at)
+		return r.stateFromPeers(mb, at)
 	case lost.isRefusal() || own.Process != mb.node.LastLifetime():
 		return away(diagnosis.MemberCrashed, since, lost.line, own.Process)
 	}
@@ -130,7 +130,7 @@ func (f *failure) followsExitAt(lastLine time.Time) bool {
 }
 
 // stateFromPeers returns the state of a member whose own log does not cover a time.
-func (mb *member) stateFromPeers(at time.Time) process.Period {
+func (r *roster) stateFromPeers(mb *member, at time.Time) process.Period {
 	var last contact
 	if i := latest(mb.contacts, at); i >= 0 {
 		last = mb.contacts[i]
@@ -144,7 +144,7 @@ func (mb *member) stateFromPeers(at time.Time) process.Period {
 		return running
 	case isLost && lost.isRefusal():
 		return away(diagnosis.MemberRefusing, lost.from, lost.line, nil)
-	case isLost:
+	case isLost && !r.isMissedOnlyByMinority(mb, lost, at):
 		return away(diagnosis.MemberSilent, lost.from, lost.line, nil)
 	case last.Match == nil || last.Effect == effect.PeerDisconnected || asksForVotes:
 	case !last.by.keptRunning(last.At, at): // it would not have logged the loss of the connection

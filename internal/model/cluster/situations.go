@@ -159,7 +159,10 @@ func findPartition(s *Snapshot, open []*Status) []*Trouble {
 	if !s.HasLeader() && s.showsAllMembers() { // that is an election, or a lost quorum
 		return nil
 	}
-	running := generic.Filter(open, func(st *Status) bool { return st.IsProven() && st.MayVote() })
+	running := generic.Filter(open, func(st *Status) bool {
+		isIdle := s.excludesMinority && st.HasLog && st.State == diagnosis.MemberRunning && !st.Leaderless
+		return (st.IsProven() || isIdle) && st.MayVote()
+	})
 	losesPackets := func(from, to *Status) bool {
 		f := to.failureBy(from)
 		return f != nil && f.isSilence()

@@ -36,8 +36,12 @@ func addFinalState(r *diagnosis.Result, clusters []Open) {
 			continue
 		}
 		r.Unrecovered = append(r.Unrecovered, tallies...)
-		for _, lines := range c.openFailures(failedDials) {
+		failures := c.openFailures(failedDials)
+		for _, lines := range failures {
 			c.addTooEarly(r, lines)
+		}
+		if len(failures) == 0 { // their errors would say more
+			c.addCutOffVoters(r)
 		}
 	}
 }
@@ -61,10 +65,11 @@ func (c *Open) outlasting(over []*diagnosis.Diagnosis, all []diagnosis.DialTally
 }
 
 // addTooEarly adds the lines of an open failure to r. By r.RecheckAt, it is either an outage or its retry is overdue.
-func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) {
+// It returns the new entry, or nil if the user has excluded the lines.
+func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) *diagnosis.Diagnosis {
 	d, selected := c.Describe(lines)
 	if !selected {
-		return
+		return nil
 	}
 	// An excerpt lacks the rest of its log, whereas only time can settle these lines.
 	d.Cause, d.Remediation = "The logs end too soon to show whether this is an outage.", []diagnosis.Step{}
@@ -75,6 +80,28 @@ func (c *Open) addTooEarly(r *diagnosis.Result, lines []*event.Match) {
 	r.Inconclusive = append(r.Inconclusive, d)
 	settled := event.Later(lines[0].At.Add(health.DefaultLimit), c.Scope.History.End().Add(health.RetryGap))
 	r.RecheckAt.Time = event.Later(r.RecheckAt.Time, settled.Truncate(time.Minute).Add(time.Minute))
+	return &r.Inconclusive[len(r.Inconclusive)-1]
+}
+
+// addCutOffVoters adds to r the voters that are cut off at the end of the logs, but not yet for long enough to report.
+func (c *Open) addCutOffVoters(r *diagnosis.Result) {
+	for _, cut := range c.Scope.History.CutOffVoters() {
+		if cut.Line.LastAt.Before(c.Scope.Since) || c.isExcused(cut.Line) {
+			continue
+		}
+		d := c.addTooEarly(r, []*event.Match{cut.Line})
+		if d == nil {
+			continue
+		}
+
+		voter := diagnosis.Mention(c.Scope.Nodes, cut.Voter)
+		summary := voter + " has no leader."
+		if cut.By != "" {
+			summary = diagnosis.Mention(c.Scope.Nodes, cut.By) + " cannot reach " + voter + "."
+		}
+		d.Title, d.Summary = "A voter is out of contact with the cluster", diagnosis.CapitalizeThisNode(summary)
+		d.Quotation, d.Aside = "", ""
+	}
 }
 
 // failingServices returns a tally for each service whose last dials failed, in the last hour or for minutes. current
