@@ -43,12 +43,14 @@ class Case:
     recovered: float = NEVER  # every connection is back
     changed: float = NEVER  # the first fault is repaired, and dials begin to fail for another cause
     restarts: list[float] = field(default_factory=list)  # when a process is back, after a routine or futile restart
+    is_dated: bool = True  # false for a fault whose label does not say when it lasts
     steady: bool = True  # nothing works in between, and no second fault begins
     place: str = ""  # a pattern for what is at fault
     innocent: dict[str, str] = field(default_factory=dict)  # a pattern for each node without a fault
     holders: dict[str, str] = field(default_factory=dict)  # a pattern for each node whose log states the cause
     never: list[str] = field(default_factory=list)  # patterns for false statements
     failed_dials: list[float] | None = None
+    recording: dict[str, list[Line]] | None = None  # the logs of real controllers, including their final shutdown
     cluster: object = None  # the Truth of raft/sweep
 
     def cut(self, node: str | None, until: float, since: float = 0, tail: int = 0) -> "Cut":

@@ -1,14 +1,15 @@
-"""The checks of a plain diagnosis: early, control, window, stable and next-log."""
+"""The checks of a plain diagnosis: early, control, window, stable, cuts and next-log."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from .cases import MINUTE, TAIL, WARNING, WINDOW, span
+from .cases import MINUTE, NEVER, TAIL, WARNING, WINDOW, seconds, span
 from .claims import is_harmless_stop, judge
 from .trial import Answer, Row, Trial, view
 
 EARLY = [30, MINUTE, 2 * MINUTE, 5 * MINUTE, 15 * MINUTE]
+FIRST_CUT, CUT_STEP = 20, 2  # seconds
 ROLES = {
     "controller": r"controller|member|voter",
     "router": r"router",
@@ -100,6 +101,25 @@ def judge_change(old: Answer, new: Answer, seen: list[str]) -> str | None:
 
 def diagnosis(answer: Answer) -> str:
     return answer.lead.get("fault") or answer.lead["id"] if answer.lead else answer.report["reason"]
+
+
+def check_cuts(trial: Trial) -> Iterator[Row]:
+    """Whichever member logs last changes from one second to the next, and must not change the diagnosis."""
+    case = trial.case
+    if not case.recording:
+        return
+    recording = replace(case, logs=case.recording)
+    whole = trial.ask(recording.cut(None, NEVER)).report
+    lead = whole["diagnoses"][0] if whole["verdict"] == "problem" else {}
+    if not (lead.get("from") and lead.get("until")):
+        return
+
+    start, known = seconds(lead["from"]), {finding["id"] for finding in whole["diagnoses"]}
+    for delay in range(FIRST_CUT, int(seconds(lead["until"]) - start), CUT_STEP):
+        answer = trial.ask(recording.cut(None, start + delay))
+        critical = {finding["id"] for finding in answer.report["diagnoses"] if finding["severity"] == "critical"}
+        flags = ["GREEN"] * (answer.report["verdict"] == "healthy") + ["CRITICAL"] * bool(critical - known)
+        yield trial.row("cuts", "all", answer, flags, **marks(answer))
 
 
 def check_next_log(trial: Trial) -> Iterator[Row]:

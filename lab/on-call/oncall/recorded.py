@@ -63,11 +63,11 @@ def recorded_case(lab, name: str, folder: pathlib.Path) -> Case | None:
     return tunneler_recording(logs, yaml.safe_load((folder / "case.yaml").read_text()), min(firsts))
 
 
-def controller_recording(logs: dict[str, list[Line]], label: dict) -> Case | None:
+def controller_recording(whole: dict[str, list[Line]], label: dict) -> Case | None:
     """The fault is known to last from the first to the last cited error. The run's final shutdown is cut off."""
-    shutdown = max(lines[-1].time for lines in logs.values()) - 3
-    logs = {node: [line for line in lines if line.time < shutdown] for node, lines in logs.items()}
-    case = Case(logs, dict.fromkeys(logs, "controller"))
+    shutdown = max(lines[-1].time for lines in whole.values()) - 3
+    logs = {node: [line for line in lines if line.time < shutdown] for node, lines in whole.items()}
+    case = Case(logs, dict.fromkeys(logs, "controller"), recording=whole)
     if label["healthy"]:
         case.restarts = controller_restarts(logs)
         return case if any(logs.values()) else None
@@ -77,7 +77,8 @@ def controller_recording(logs: dict[str, list[Line]], label: dict) -> Case | Non
     pattern = re.compile("|".join(patterns + ["Election timeout reached"] * heals) or "$^")
     cited = [line.time for lines in logs.values() for line in lines if line.fails and pattern.search(line.text)]
     if not cited or max(cited) - min(cited) < 15:
-        return None
+        case.is_dated = False
+        return case
     case.start, case.known, case.steady = min(cited), max(cited), "leadership-flapping" not in roots
     if roots == {"network-partition"}:
         case.never = [r"The cluster has lost quorum"]

@@ -109,6 +109,7 @@ class Trial:
         case, cut, flags = self.case, answer.cut, list(dict.fromkeys(flags))
         name = re.sub(r"[ ,]+", "-", f"{check}-{group}-{cut.node or 'logs'}-{clock(cut.until, '%H%M%S')}")
         truth = f"fault at {clock(case.start)}, repair {clock(case.repaired)}" if case.start < NEVER else "no fault"
+        truth = truth if case.is_dated else "undated fault"
         shown = " to ".join(map(clock, cut.failures[:1] + cut.failures[-1:]))
         text = (
             f"{answer.text.rstrip()}\n[exit {answer.status}; {truth}; {len(cut.lines)} lines from "
