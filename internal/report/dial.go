@@ -75,6 +75,8 @@ func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) er
 		switch {
 		case d.Unknown:
 			why = strings.TrimSpace(why + " If the name is correct: " + a.Explanation)
+		case d.Offline != "":
+			why = t.explainOffline(d, a)
 		case d.Outdated:
 			why = fmt.Sprintf("That dial succeeded, but an outage began at %s: %s %s", t.dialTime(f.From),
 				summary.EnsurePeriod(summary.Title(f)), a.Explanation)
@@ -132,6 +134,8 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 		return fmt.Sprintf("Service %q does not appear in these logs", d.Service)
 	case d.Status == diagnosis.NoDials, d.Why == dialreason.NotCaught:
 		return "The logs show no dials " + subject
+	case d.Offline != "":
+		return d.Offline + " has gone offline since the last dial to service " + d.Service
 	case d.Status == diagnosis.DialsOutdated:
 		return "No dial " + subject + " since " + t.dialTime(d.LastAttempt)
 	case d.Status == diagnosis.DialsAtRisk:
@@ -150,6 +154,17 @@ func (t *textReport) dialHeadline(d *diagnosis.Dial) string {
 		return summary.Title(f)
 	}
 	return "Dials " + subject + " fail " + dialFailureLocations[d.Step]
+}
+
+// explainOffline says which outage has taken a client or host offline. Its impact may already say in what way.
+func (t *textReport) explainOffline(d *diagnosis.Dial, a *summary.Answer) string {
+	text := fmt.Sprintf("That dial succeeded. The outage began at %s: %s %s", t.dialTime(a.Finding.From),
+		summary.EnsurePeriod(summary.Title(a.Finding)), a.Explanation)
+	how := strings.TrimPrefix(strings.TrimSuffix(d.Affected, "."), d.Offline)
+	if strings.Contains(text, how) {
+		return text
+	}
+	return text + " " + d.Affected
 }
 
 // dialTime formats the time of a dial, with the date if the logs have one.
@@ -196,8 +211,8 @@ func (t *textReport) dialStatus(d *diagnosis.Dial) string {
 	case d.Failed > 0, d.Dials > 0 && f == nil:
 		parts = append(parts, t.dialCounts(&d.DialSummary))
 	}
-	hasCurrentDial := summary.HasDate(d.LastAttempt) && !d.Outdated
-	if hasCurrentDial && (f == nil || d.Client != "") {
+	hasCurrentDial := !d.Outdated && (f == nil || d.Client != "")
+	if summary.HasDate(d.LastAttempt) && (hasCurrentDial || d.Offline != "") {
 		parts = append(parts, "last dial "+t.dialTime(d.LastAttempt))
 	}
 	if f != nil {
@@ -316,6 +331,8 @@ func DialedServices(w io.Writer, services []diagnosis.DialSummary, r *diagnosis.
 func (t *textReport) dialRow(s *diagnosis.DialSummary) string {
 	counts := t.dialCounts(s)
 	switch {
+	case s.Offline != "":
+		return "not dialed since " + s.Offline + " went offline; last dial " + t.dialTime(s.LastAttempt)
 	case s.Outdated:
 		return "not dialed since an outage began; last dial " + t.dialTime(s.LastAttempt)
 	case s.Resolved:

@@ -20,7 +20,7 @@ const (
 	DialsFail        DialStatus = "failing"     // in an incident that has not ended, or because nobody can dial
 	DialsResolved    DialStatus = "resolved"    // the incident has ended, but no successful dial is logged after it
 	DialsUnconfirmed DialStatus = "unconfirmed" // the last dials failed, but no finding reports them as an outage
-	DialsOutdated    DialStatus = "outdated"    // the last dial succeeded, but an incident began after it
+	DialsOutdated    DialStatus = "outdated"    // the last dial succeeded, but an incident began or spread after it
 	DialsAtRisk      DialStatus = "at-risk"     // the logged dials succeed, but an incident may affect others
 	DialsBlocked     DialStatus = "blocked"     // no dial fails, but a client cannot make any
 	NoDials          DialStatus = "no-dials"
@@ -44,6 +44,7 @@ type DialSummary struct {
 
 	Tally   DialTally `json:"-"` // of the current incident
 	Blocked string    `json:"-"` // the client that cannot dial, although no dial has failed
+	Offline string    `json:"-"` // the client or host that has gone offline since the last dial
 }
 
 // Dial reports on the dials of one service, and the step at which they fail.

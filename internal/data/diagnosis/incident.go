@@ -36,6 +36,8 @@ type Impact struct {
 	FailsDials bool `json:"-"` // dials are among the operations that fail, whether or not the logs count them
 	// FailedAtOnset is set if dials kept working, except in the first minute.
 	FailedAtOnset bool `json:"-"`
+	// Offline lists the tunnelers that got through the start of the incident, but can no longer dial or host services.
+	Offline []string `json:"-"`
 }
 
 // A DialTally counts the dials during an incident whose lines name one service. There may have been more.

@@ -89,7 +89,7 @@ func TestPlaceUndated_OtherSuccessesEndOnlyOldFailures(t *testing.T) {
 	const log = "dial@client 5 at=client went=failed why=host~nobody-hosts service=wiki; dial@host 1 at=host went=ok service=wiki"
 	for lastLine, want := range map[string]int{"other@client 30": 1, "other@client 90": 0} {
 		h := buildUndated(map[string]time.Duration{"client": time.Hour}, log, lastLine)
-		if got := h.Dials.StateOf("wiki", &diagnosis.Result{}, status.Dialed(h)).Tally.Failed; got != want {
+		if got := h.Dials.StateOf("wiki", &diagnosis.Result{}, status.Dialed(h), status.Offline(h)).Tally.Failed; got != want {
 			t.Errorf("if the log ends with %q, %d dials are failing, want %d", lastLine, got, want)
 		}
 	}

@@ -66,6 +66,7 @@ func (n *Network) Summary(state *ServiceState) diagnosis.DialSummary {
 		IncidentFailures: tally.Failed, IncidentDials: max(tally.Dials, tally.Failed), Tally: tally,
 		Resolved: state.Status == diagnosis.DialsResolved, Outdated: state.Status == diagnosis.DialsOutdated,
 		LastAttempt: diagnosis.Time{Time: d.lastAttempt()}, UntracedDials: n.unnamedFailures(),
+		Offline: state.Offline,
 	}
 	if d.client != nil && d.isBlocked() {
 		row.Blocked = d.client.node.Label()

@@ -40,7 +40,7 @@ func TestFold_KeepsTotalsAndStartTime(t *testing.T) {
 	if got := n.Tally("billing", timeOf(successes+5000), timeOf(successes+5099)); got.Failed != 100 {
 		t.Errorf("a period has %d failed dials, want 100", got.Failed)
 	}
-	d := n.Report(n.StateOf("billing", &diagnosis.Result{}, func(string, []string) bool { return false }))
+	d := n.Report(n.StateOf("billing", &diagnosis.Result{}, func(string, []string) bool { return false }, nil))
 	if d.Dials != successes+failures || d.Failed != failures || d.IncidentFailures != failures {
 		t.Errorf("dials, failed, trouble = %d, %d, %d; want %d, %d, %[5]d",
 			d.Dials, d.Failed, d.IncidentFailures, successes+failures, failures)

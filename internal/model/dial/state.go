@@ -15,15 +15,20 @@ type ServiceState struct {
 	Tally    diagnosis.DialTally  // the failures that Status is about, if any
 	Incident *diagnosis.Diagnosis // the finding that leads the incident behind Status, if any
 	Trace    *Dial                // where those failures occur
+	Offline  string               // the client or host that has gone offline since the last dial, if any
 }
 
 // A WorksFunc reports whether a service works at the end of the logs, for some clients or else for all. Package status
 // decides that.
 type WorksFunc func(service string, clients []string) bool
 
+// An OfflineFunc returns since when a tunneler has been unable to dial or host services, and a sentence that says why,
+// without its period. The sentence is empty unless the logs end that way. Package status decides that.
+type OfflineFunc func(node string) (since time.Time, says string)
+
 // StateOf returns the state of a service, given by name or ID. r is the diagnosis of the same input, which decides what
 // is an outage.
-func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc) *ServiceState {
+func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc, offline OfflineFunc) *ServiceState {
 	d, failures := n.newDial(service)
 	current, earlier := r.Incidents()
 	failing := n.currentFailures(failures, d.successes)
@@ -42,6 +47,7 @@ func (n *Network) StateOf(service string, r *diagnosis.Result, works WorksFunc) 
 		n.judgeFailures(s, earlier, r)
 	} else {
 		n.judgeSuccesses(s, current)
+		n.judgeTunnelers(s, current, offline)
 	}
 	return s
 }
@@ -143,6 +149,50 @@ func (n *Network) judgeSuccesses(s *ServiceState, current []*diagnosis.Diagnosis
 	default:
 		s.Status, s.Incident = diagnosis.DialsSucceed, nil
 	}
+}
+
+// judgeTunnelers withdraws the all-clear for a service if one of the current incidents has since taken a client or the
+// host of its dials offline. A client that cannot authenticate makes no dial, so none fails.
+func (n *Network) judgeTunnelers(s *ServiceState, current []*diagnosis.Diagnosis, offline OfflineFunc) {
+	if s.Status != diagnosis.DialsSucceed && s.Status != diagnosis.DialsRecovered {
+		return
+	}
+
+	d := s.Trace
+	for _, l := range n.orderedLogs {
+		subject := &diagnosis.Subject{Name: l.node.Name, Logged: true}
+		i := slices.IndexFunc(current, func(f *diagnosis.Diagnosis) bool { return f.Concerns(subject) })
+		if i < 0 || !n.dependsOn(d, l) {
+			continue
+		}
+		since, says := offline(l.node.Name)
+		if says == "" {
+			continue
+		}
+
+		if !since.Before(d.lastAttempt()) {
+			s.Status, s.Incident, s.Offline = diagnosis.DialsOutdated, current[i], l.node.Label()
+			d.Step, d.Missing, d.scope = "", nil, says+"."
+			return
+		}
+		if _, isHost := l.hosts[d.Service]; !isHost && n.onlyClient == nil { // the later dials are those of others
+			s.Status, s.Incident = diagnosis.DialsAtRisk, current[i]
+		}
+	}
+}
+
+// dependsOn reports whether l is the log of a client that dialed the service of d, or of the host that its last dial
+// reached.
+func (n *Network) dependsOn(d *Dial, l *processLog) bool {
+	if _, isHost := l.hosts[d.Service]; !isHost {
+		return slices.ContainsFunc(d.all, n.involves(&diagnosis.Subject{Name: l.node.Name, Logged: true}))
+	}
+	for _, o := range slices.Backward(d.successes) {
+		if o.loggedBy == "host" {
+			return o.log.node == l.node
+		}
+	}
+	return false
 }
 
 // threatTo returns the first of some incidents that may affect the service of d without naming it in its impact, or

@@ -77,6 +77,18 @@ func TestDialed_NeedsADial(t *testing.T) {
 	}
 }
 
+func TestOf_Tunneler(t *testing.T) {
+	const restarts = "anna: 07:00 tunneler-starts anna er1, 09:05 identity-awaited anna, 09:06 api-fails -110(connection_timed_out)"
+	check(t, status.Tunneler{Node: "anna"},
+		row{"its API session outlives the controller", client + "09:06 api-fails -110(connection_timed_out)", ""},
+		row{"it restarts without a controller", restarts, "fails 09:05: anna has not authenticated since it last started"},
+		row{"it restarts and connects", "anna: 09:05 tunneler-starts anna er1", "works 09:05: anna connected to an edge router"},
+		row{"it loses its only router", client + "09:05 edge-lost er1", "fails 09:05: anna has lost all of its edge routers"},
+		row{"it may have other routers", "anna: 09:05 edge-lost er1, 10:00 tunneler-runs", ""},
+		row{"the router returns", client + "09:05 edge-lost er1, 09:06 edge-back", "works 09:06: anna connected to an edge router"},
+	)
+}
+
 func TestOf_Connection(t *testing.T) {
 	const lost = router + "09:04 control-lost ctrl1, 09:04:10 control-fails ctrl1 i/o_timeout"
 	const down = "fails 09:04: er1 is not connected to ctrl1"

@@ -1,15 +1,12 @@
 package assess
 
 import (
-	"slices"
 	"time"
 
 	"zlog/internal/base/generic"
-	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
-	"zlog/internal/model/connection"
-	"zlog/internal/model/health"
 	"zlog/internal/model/nodes"
+	"zlog/internal/model/status"
 	"zlog/rules"
 )
 
@@ -17,7 +14,7 @@ import (
 // attempt is enough, and no restart excuses it, because nothing shows that the new process can work at all.
 func (c *Open) failedStarts() (lines []*event.Match) {
 	for _, n := range c.Scope.History.Nodes {
-		if !c.awaitsController(n) {
+		if !status.AwaitsController(n) {
 			continue
 		}
 		started := n.LastLifetime().From
@@ -32,17 +29,6 @@ func (c *Open) failedStarts() (lines []*event.Match) {
 		lines = append(lines, generic.Filter(attempts, isRecent)...)
 	}
 	return lines
-}
-
-// awaitsController reports whether n is a router or client whose log shows its start, and neither a connection nor a
-// shutdown since.
-func (c *Open) awaitsController(n *nodes.Node) bool {
-	l := n.LastLifetime()
-	if n.Kind() == diagnosis.Controller || l == nil || l.StartLine() == nil || l.Shutdown != nil {
-		return false
-	}
-	isUp := func(s *health.Span) bool { return s.State == connection.Up && !s.Time.Before(l.From) }
-	return !c.Scope.HidesSuccesses(n.Name) && !slices.ContainsFunc(n.Connections, isUp)
 }
 
 // isUnansweredAttempt reports whether m is a failure to connect to a controller or to authenticate, whose success would

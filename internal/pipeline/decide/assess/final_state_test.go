@@ -82,6 +82,15 @@ func episodes(lines []*event.Match, capture string) (all []health.Outage) {
 	return all
 }
 
+func TestRun_VoterThatIsCutOff(t *testing.T) {
+	const cluster = "started@c1 0 id=ctrl1; configured@c1 0 servers=[" + logtest.ThreeVoters + "]; became-leader@c1 0; "
+	const missed = cluster + "link@c1 10 effect=contact-missed peer=ctrl3; "
+	checkEndings(t, []ending{
+		{"the logs end during the cut", missed + "notice@c1 10.1", nil, "link"},
+		{"the leader reaches it again", missed + "replicating@c1 10.1 peer=ctrl3", nil, ""},
+	})
+}
+
 func checkEndings(t *testing.T, cases []ending) {
 	t.Helper()
 	for _, tc := range cases {
@@ -193,7 +202,7 @@ func TestFinalState_FailedStart(t *testing.T) {
 		{"a connection", rejected + "; line@t1 7 UP", nil, ""},
 		{"stopped", rejected + "; stopping@t1 7", nil, ""},
 		{"before the time range", rejected, since(7), ""},
-		{"only warnings are logged", rejected, func(_ *result, c *Open) { c.Scope.Quiet = map[string]bool{"t1": true} }, ""},
+		{"only warnings are logged", rejected, func(_ *result, c *Open) { c.Scope.History.Node("t1").Quiet = true }, ""},
 		{"a controller logs the failures of others", "CTRL1; login@c1 1", nil, ""},
 		{"another layer", "START@r1 5; link@r1 6", nil, ""},
 		{"no line would show a success", "START@t1 5; request@t1 6", nil, ""},
