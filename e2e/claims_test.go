@@ -13,6 +13,7 @@ func TestClaims_OnlyWhatTheLinesShow(t *testing.T) {
 	t.Parallel()
 	for dir, unproven := range map[string]string{
 		"early-partition":   "lost quorum",
+		"idle-follower":     "lost quorum",
 		"moved-before-logs": "partition",
 		"host-times-out":    "API session",
 	} {
@@ -21,6 +22,58 @@ func TestClaims_OnlyWhatTheLinesShow(t *testing.T) {
 		if strings.Contains(text, unproven) {
 			t.Errorf("%s: the answer claims %q:\n%s", dir, unproven, text)
 		}
+	}
+}
+
+// laptop-17 is restarted during a controller outage. Without the restart, its dials keep working.
+func TestClaims_NoDialSucceedsForAnOfflineClient(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string]struct {
+		symbol, impact string
+		code           int
+	}{
+		"testdata/claims/client-restarted":                  {"?", "laptop-17 has not authenticated", 1},
+		"testdata/tunnelers/controller-certificate-expired": {"✔", "every dial in the logs succeeded", 0},
+	} {
+		for _, args := range [][]string{{"dial", dir}, {"dial", "wiki", dir}, {"dial", "wiki", dir, "--node", "laptop-17"}} {
+			if code, out, _ := runZlog(t, "", args...); code != want.code || !strings.HasPrefix(out, want.symbol) {
+				t.Errorf("%v: exit status %d, want %d and %s:\n%s", args, code, want.code, want.symbol, out)
+			}
+		}
+
+		impact := diagnoseFixture(t, dir).Diagnoses[0].Impact
+		if !strings.Contains(impact.Statement, want.impact) || impact.Redundant != (want.code == 0) {
+			t.Errorf("%s: impact %+v", dir, impact)
+		}
+	}
+}
+
+func TestClaims_FullDiskStatesTheDivergence(t *testing.T) {
+	t.Parallel()
+	const dir = "testdata/logs/disk-full"
+	for input, want := range map[string]string{dir: "have diverged", dir + "/ctrl3.log": "failed to apply Raft index 108"} {
+		_, answer, _ := runZlog(t, "", input)
+		answer = strings.Join(strings.Fields(answer), " ")
+		if !strings.Contains(answer, want) || !strings.Contains(answer, "recipe-rejoin-node") ||
+			strings.Contains(answer, "Expect: no output") {
+			t.Errorf("%s: want %q and the reset, without a search for the line: %s", input, want, answer)
+		}
+	}
+}
+
+// The leader logs its follower's error too. That must not take the lead once the follower stores entries again.
+func TestClaims_LeaderOnlyRelaysAFullDisk(t *testing.T) {
+	t.Parallel()
+	logs := dialLogs{}
+	for _, path := range logsIn(t, "testdata/logs/disk-full") {
+		name, data := readLog(t, path)
+		logs[name] = string(data)
+	}
+	logs["ctrl1.log"] += `{"level":"info","msg":"pipelining replication","time":"2026-11-22T19:43:20.000Z",` +
+		`"peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.2.3:6262"}}` + "\n"
+
+	if d := diagnoseJSON(t, "", logs.write(t, "")).Diagnoses[0]; !strings.HasPrefix(d.Headline, "ctrl3's disk") {
+		t.Errorf("headline %q", d.Headline)
 	}
 }
 

@@ -35,7 +35,7 @@ func TestIncidentMap(t *testing.T) {
 		"logs/two-bootstrapped-join": `
 			failed controller ctrl1; failed controller ctrl2; related raft ctrl1 ctrl2`,
 		"logs/disk-full": `
-			affected controller ctrl1; failed controller ctrl3`,
+			failed controller ctrl3`,
 		"logs/quorum-loss": `
 			affected controller ctrl1; failed controller ctrl2; failed controller ctrl3; failed raft ctrl1 ctrl2;
 			failed raft ctrl1 ctrl3`,

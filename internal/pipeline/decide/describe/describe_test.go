@@ -167,6 +167,7 @@ func TestFindings_Consequences(t *testing.T) {
 	quorum := asRule("quorum")
 	check(t, []row{
 		{"a critical one is part of the impact", impact(linked("failed 0"), quorum), "No quorum."},
+		{"also if it outlasts its cause", impact(linked("failed 0", resolved), quorum), "No quorum."},
 		{"a lesser one is not", impact(linked("failed 0"), asRule("plain"), fault("gone", "c1")), ""},
 		{"nor that of another cause", impact(linked("failed 0"), quorum, causedBy(linked("vague 0"))), ""},
 		{"nor an implied one", impact(linked("failed 0", asRule("api")), quorum), ""},
