@@ -134,7 +134,7 @@ do_agree() {
     skip "agree: Python 3.11 is not installed"
   do_generate
   go build -o "$scratch/zlog" .
-  lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,raft,tunnelers} \
+  lab/agree --zlog "$scratch/zlog" --verbose testdata/{dial,raft,tunnelers} testdata/claims/client-restarted \
     testdata/networks/{partial-upgrade,site-uplink-down} \
     testdata/logs/{certificate-expired,clock-skew-v2.0.3,config-malformed,disk-full,failover,healthy-join} \
     testdata/logs/{frozen-follower-text-v2.0.3,never-initialized,quorum-loss,two-bootstrapped-join,upgrade-1.6-to-2.0}
