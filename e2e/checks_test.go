@@ -28,7 +28,7 @@ var suggestedChecks = []struct {
 	{
 		name:     "dial-access-revoked",
 		headline: "No Dial policy allows laptop-17 to dial wiki",
-		fix:      "create service-policy wiki-dial Dial --identity-roles '@laptop-17' --service-roles @wiki",
+		fix:      "create service-policy wiki-dial Dial \\\n  --identity-roles '@laptop-17' --service-roles @wiki",
 	},
 	{
 		name: "bind-policy-deleted",

@@ -18,6 +18,7 @@ type Action struct {
 	Command string       `yaml:"command"` // for the Linux packages, and for an unknown installation
 	Also    []string     `yaml:"also"`    // the other installation types in which Command works
 	Forms   []ActionForm `yaml:"forms"`   // the first that fits is used
+	Warning string       `yaml:"warning"` // a sentence that is added to the warning of every step that calls it
 }
 
 // An ActionForm is the command of an action in one type of installation.
@@ -163,6 +164,19 @@ func (s *Set) DefaultCommand(script string) string {
 		b.WriteString(command + after)
 	}
 	return b.String()
+}
+
+// addActionWarnings adds to an unfilled step the warnings of the actions that it calls.
+func (s *Set) addActionWarnings(st *diagnosis.Step) {
+	if !strings.Contains(st.Command, "@") {
+		return
+	}
+
+	for command := range fill.SimpleCommands(fill.WithoutPlaceholders(st.Command)) {
+		if call := s.parseCall(command); call != nil && call.isValid() {
+			st.AddWarning(call.action.Warning)
+		}
+	}
 }
 
 // setScript fills in the script of a step and sets its command.

@@ -109,7 +109,9 @@ func (l *LineContext) expand(list []RemediationStep, used map[string]bool) []dia
 		t.Versions, open.Versions = intersectRanges(t.Versions, open.Versions), ""
 		r := l.set.recipes[t.Recipe]
 		if r == nil {
-			out = append(out, t.unfilled(&open))
+			st := t.unfilled(&open)
+			l.set.addActionWarnings(&st)
+			out = append(out, st)
 			continue
 		}
 		if r.Once && used[r.ID] {

@@ -253,7 +253,7 @@ signatures:
       - repair: >-
           If no policy matches and the identity should have access, create one. Use `Bind` instead of `Dial` for
           hosting.
-        command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
+        command: '@create-service-policy {.name|a name for the policy} Dial @{.identity} @{.service}'
         risky: true
       - confirm: Confirm the fix with the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {.service} -q

@@ -335,8 +335,7 @@ signatures:
         for: [no-service-policy, not api-session]
       - case: Dial is N and access was removed by mistake
         repair: Recreate the Dial policy.
-        command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
-        warning: add any `--posture-check-roles` of the old policy, or the client will bypass those checks.
+        command: '@create-service-policy {.policy} Dial @{identityId} @{serviceId}'
         risky: true
         for: not api-session
       - case: Dial is Y

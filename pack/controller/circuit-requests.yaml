@@ -46,9 +46,9 @@ signatures:
         run-on: the hosting tunneler's host
       - case: 'the hosting identity is missing or shows "Bind: N"'
         repair: Create a Bind policy for the hosting identity.
-        command: |-
-          ziti edge create service-policy bind-{serviceId|the service} Bind \
-            --service-roles @{serviceId|the service} --identity-roles @{.identity|the hosting identity}
+        command: >-
+          @create-service-policy bind-{serviceId|the service} Bind
+          @{.identity|the hosting identity} @{serviceId|the service}
         warning: verify the identity first, because it will receive the service's client traffic.
         risky: true
         for: no-service-policy
@@ -374,9 +374,7 @@ signatures:
         for: [not tunnel-create-terminator, no-service-policy]
       - case: 'the client shows "Dial: N" and should have access'
         repair: Create a Dial policy.
-        command: |-
-          ziti edge create service-policy {.policy} Dial \
-            --service-roles @{.service,serviceName,serviceId|the service} --identity-roles @{.identity}
+        command: '@create-service-policy {.policy} Dial @{.identity} @{.service,serviceName,serviceId|the service}'
         risky: true
         for: [not tunnel-create-terminator, no-service-policy]
       - case: the advisor reports another error

@@ -257,7 +257,9 @@ signatures:
     steps:
       - check: Find the missing policy with `ziti edge policy-advisor services <service> <identity>`.
       - repair: If the identity should host the service through that router, create the missing policy.
-        warning: name only that identity, service and router in its roles.
+        warning: >-
+          name only that identity, service and router in its roles. A service policy without `--posture-check-roles`
+          bypasses the service's posture checks.
         risky: true
 
   - id: defect-ziti-4160

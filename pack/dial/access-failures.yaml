@@ -99,10 +99,7 @@ diagnoses:
         expect: '`Dial: N`. If the service is not found, it was deleted or its name is misspelled.'
         for: no-service-policy
       - repair: 'If it shows `Dial: N` and the client should have access, create a Dial policy.'
-        command: |-
-          ziti edge create service-policy {dial.service}-dial Dial \
-            --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
-        warning: this policy has no posture checks; add any that you require.
+        command: '@create-service-policy {dial.service}-dial Dial @{dial.client|the client identity} @{dial.service}'
         for: no-service-policy
         risky: true
       - confirm: Confirm that {dial.client|the client} can connect to {dial.service|the service}.
@@ -137,10 +134,9 @@ diagnoses:
         expect: '`Dial: N`.'
         for: no-service-policy
       - repair: If the client needs the service, create a Dial policy.
-        command: |-
-          ziti edge create service-policy {policy|a name for the policy} Dial \
-            --identity-roles @{lack.client|the client identity} --service-roles @{lack.one|the service}
-        warning: this policy has no posture checks; add any that you require.
+        command: >-
+          @create-service-policy {policy|a name for the policy} Dial
+          @{lack.client|the client identity} @{lack.one|the service}
         risky: true
     confirm:
       - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}
@@ -171,10 +167,7 @@ diagnoses:
         for: no-service-policy
       - case: 'it shows `Dial: N` and the client should have access'
         repair: Create a Dial policy.
-        command: |-
-          ziti edge create service-policy {dial.service}-dial Dial \
-            --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
-        warning: this policy has no posture checks; add any that you require.
+        command: '@create-service-policy {dial.service}-dial Dial @{dial.client|the client identity} @{dial.service}'
         for: no-service-policy
         risky: true
       - case: 'the advisor shows `Dial: Y`'
@@ -283,10 +276,7 @@ diagnoses:
         for: no-service-policy or no-router-policy or router-offline
       - case: 'it shows `Dial: N` and the client should have access'
         repair: Create a Dial policy.
-        command: |-
-          ziti edge create service-policy {dial.service}-dial Dial \
-            --identity-roles @{dial.client|the client identity} --service-roles @{dial.service}
-        warning: this policy has no posture checks; add any that you require.
+        command: '@create-service-policy {dial.service}-dial Dial @{dial.client|the client identity} @{dial.service}'
         for: not no-common-router
         risky: true
       - case: the identity has no edge routers

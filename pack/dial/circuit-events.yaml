@@ -94,9 +94,9 @@ signatures:
         for: stopped
       - case: 'the identity that should host the service is not listed or shows `Bind: N`'
         repair: Create a Bind policy.
-        command: |-
-          ziti edge create service-policy {policy|a name for the policy} Bind \
-            --identity-roles @{host|the hosting identity} --service-roles @{service-id|the service}
+        command: >-
+          @create-service-policy {policy|a name for the policy} Bind
+          @{host|the hosting identity} @{service-id|the service}
         warning: verify the identity first, because it will receive the service's traffic.
         for: no-service-policy
         risky: true

@@ -100,9 +100,7 @@ diagnoses:
       - repair: >-
           If {dial.host|this identity} is meant to host the service, create a Bind policy. Hosting starts within
           seconds.
-        command: |-
-          ziti edge create service-policy {dial.service}-bind Bind \
-            --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        command: '@create-service-policy {dial.service}-bind Bind @{dial.host|the hosting identity} @{dial.service}'
         warning: this identity will receive the service's traffic.
         for: any
         risky: true
@@ -150,9 +148,7 @@ diagnoses:
         for: stopped
       - case: 'the hosting identity is missing or shows `Bind: N`'
         repair: Create a Bind policy.
-        command: |-
-          ziti edge create service-policy {dial.service}-bind Bind \
-            --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        command: '@create-service-policy {dial.service}-bind Bind @{dial.host|the hosting identity} @{dial.service}'
         warning: verify the identity first, because it will receive the service's traffic.
         for: no-service-policy
         risky: true
@@ -853,9 +849,7 @@ diagnoses:
         for: no-service-policy or no-router-policy
       - case: 'it shows `Bind: N`'
         repair: Create a Bind policy for the identity.
-        command: |-
-          ziti edge create service-policy {dial.service}-bind Bind \
-            --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+        command: '@create-service-policy {dial.service}-bind Bind @{dial.host|the hosting identity} @{dial.service}'
         warning: verify the identity first, because it will receive the service's traffic.
         for: no-service-policy
         risky: true

@@ -36,9 +36,7 @@ signatures:
         expect: '`Bind: Y` for the hosting identity.'
         for: no-service-policy
       - repair: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
-        command: |-
-          ziti edge create service-policy {.policy} Bind \
-            --identity-roles '@{.identity|the name of the hosting identity}' --service-roles '@{service}'
+        command: '@create-service-policy {.policy} Bind @{.identity|the name of the hosting identity} @{service}'
         warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.

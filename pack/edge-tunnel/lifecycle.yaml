@@ -123,9 +123,7 @@ signatures:
         repair: >-
           Restore the service policy or role attribute that granted it, or create a policy. For a host, use `Bind`
           instead of `Dial`.
-        command: |-
-          ziti edge create service-policy {.policy} Dial \
-            --identity-roles @{.identity} --service-roles @{service}
+        command: '@create-service-policy {.policy} Dial @{.identity} @{service}'
         warning: >-
           this grants access immediately. On an AllOf policy, adding a role narrows it and revokes access for others.
         risky: true

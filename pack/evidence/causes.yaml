@@ -21,9 +21,7 @@ network:
         application cannot create a terminator, so dials have nowhere to go.
       steps:
         - repair: Create a Bind policy for the identity that should host {service}.
-          command: |-
-            ziti edge create service-policy {service}-bind Bind \
-              --identity-roles @{host|the hosting identity} --service-roles @{service}
+          command: '@create-service-policy {service}-bind Bind @{host|the hosting identity} @{service}'
           warning: verify the identity first, because it will receive the service's traffic.
           for: no-service-policy
           risky: true
@@ -38,8 +36,7 @@ network:
         roles match both the identity and the service.
       steps:
         - repair: Unless the access was revoked on purpose, create a {access} policy.
-          command: ziti edge create service-policy {service}-{verb} {access} --identity-roles {roles} --service-roles @{service}
-          warning: this policy has no posture checks; add any that you require.
+          command: '@create-service-policy {service}-{verb} {access} {roles} @{service}'
           risky: true
           for: no-service-policy
         - confirm: 'Confirm that the policy advisor shows `{access}: Y`.'

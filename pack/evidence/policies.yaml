@@ -16,7 +16,7 @@ diagnoses:
         run-on: a host with the ziti CLI
       - repair: If the identity should have access, create a policy. Use `Bind` instead of `Dial` for hosting.
         risky: true
-        command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{f.service}' --identity-roles '@{f.identity}'
+        command: '@create-service-policy {.name|a name for the policy} Dial @{f.identity} @{f.service}'
         run-on: a host with the ziti CLI
     confirm: [{command: ziti edge list service-policies 'true limit none', expect: no policy matches both the identity and the service}]
     alternatives: [{cause: The policies changed after the output was saved, check: run the policy advisor again}]

@@ -163,10 +163,7 @@ signatures:
         expect: '"Dial: Y" for a client, or "Bind: Y" for a host.'
       - case: the identity should have access but does not
         repair: Create a service policy. For a host, change Dial to Bind.
-        command: |-
-          ziti edge create service-policy {.policy} Dial \
-            --service-roles @{.service} --identity-roles @{identityId}
-        warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
+        command: '@create-service-policy {.policy} Dial @{identityId} @{.service}'
         for: not posture-check-failed or not-found
         risky: true
       - case: the policies are correct

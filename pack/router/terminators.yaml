@@ -87,9 +87,7 @@ signatures:
         for: not invalid-service
         risky: true
       - repair: If the router should host the service, recreate its Bind policy.
-        command: |-
-          ziti edge create service-policy {.policy} Bind \
-            --service-roles @{service} --identity-roles @{routerId,node.routerId}
+        command: '@create-service-policy {.policy} Bind @{routerId,node.routerId} @{service}'
         for: invalid-service
         risky: true
       - confirm: Confirm that the service is hosted.
@@ -304,10 +302,7 @@ signatures:
         for: no-service-policy
       - case: Bind is N and access was removed by mistake
         repair: Recreate the Bind policy.
-        command: |-
-          ziti edge create service-policy {.policy} Bind \
-            --service-roles @{serviceId} --identity-roles @{identityId}
-        warning: add the old policy's `--posture-check-roles`, or the identity can bind without passing those checks.
+        command: '@create-service-policy {.policy} Bind @{identityId} @{serviceId}'
         risky: true
       - case: Bind is Y
         check: Look up the policy's posture checks, and bring the hosting device into compliance.

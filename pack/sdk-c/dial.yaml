@@ -54,9 +54,7 @@ signatures:
         run-on: the client
         for: identity-off
       - repair: If the identity should have access, create a Dial policy for the service.
-        command: |-
-          ziti edge create service-policy {.policy|a name for the new policy} Dial \
-            --identity-roles @{.identity} --service-roles @{.service}
+        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: service-not-available
         risky: true
@@ -137,9 +135,9 @@ signatures:
         for: stopped
       - case: 'the hosting identity is missing or shows `Bind: N`'
         repair: Create a Bind policy.
-        command: |-
-          ziti edge create service-policy {.policy} Bind \
-            --identity-roles '@{.hosting-identity|the name of the hosting identity}' --service-roles '@{service}'
+        command: >-
+          @create-service-policy {.policy} Bind
+          @{.hosting-identity|the name of the hosting identity} @{service}
         warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
         for: no-service-policy
         risky: true
@@ -328,7 +326,7 @@ signatures:
         expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: [no-service-policy, not policies-failed]
       - repair: If the identity should have access but has no Dial policy, create one.
-        command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
+        command: '@create-service-policy {.policy} Dial @{.identity} @{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not policies-failed
         risky: true
@@ -572,7 +570,7 @@ signatures:
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: no-service-policy
       - repair: If the identity should have access, create a Dial policy.
-        command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
+        command: '@create-service-policy {.policy} Dial @{identity} @{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         risky: true
     see-also: The dial never reaches a router, and the controller logs nothing at INFO level.
@@ -623,9 +621,7 @@ signatures:
       - repair: Meet the posture check, for example by entering an MFA code or starting the required process.
         for: invalid-posture
       - repair: If the service exists and the identity should have access, create a Dial policy.
-        command: |-
-          ziti edge create service-policy {.policy} Dial \
-            --identity-roles @{.identity} --service-roles @{service}
+        command: '@create-service-policy {.policy} Dial @{.identity} @{service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not-found
         risky: true

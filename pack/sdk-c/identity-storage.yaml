@@ -449,9 +449,7 @@ signatures:
         expect: 'OKAY and `Dial: Y`. An ERROR row says what is missing.'
         for: no-service
       - repair: If it does not but should, create a Dial policy for the service.
-        command: |-
-          ziti edge create service-policy {.policy|a name for the new policy} Dial \
-            --identity-roles @{.identity} --service-roles @{.service}
+        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: no-service
         risky: true

@@ -55,7 +55,7 @@ signatures:
           restart it.
       - repair: >-
           If the identity should have access but does not, create a policy, using `Bind` instead of `Dial` for hosting.
-        command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service,service-name}
+        command: '@create-service-policy {.name|a name for the policy} Dial @{.identity} @{.service,service-name}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: not error-dialing
         risky: true
@@ -136,9 +136,7 @@ signatures:
         expect: 'OKAY, with `Dial: Y` for a client or `Bind: Y` for a host. An ERROR row says what is missing.'
         for: [access-denied, no-service-policy]
       - repair: If it should have access, create a policy. For a host, use `Bind` instead of `Dial`.
-        command: |-
-          ziti edge create service-policy {.policy|a name for the new policy} Dial \
-            --identity-roles @{.identity} --service-roles @{.service,service-name}
+        command: '@create-service-policy {.policy|a name for the new policy} Dial @{.identity} @{.service,service-name}'
         warning: this grants access immediately, so confirm first that the identity is meant to have it.
         for: access-denied
         risky: true

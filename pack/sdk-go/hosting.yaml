@@ -44,9 +44,7 @@ signatures:
         expect: '`Bind: Y`. `Bind: N` means that its permission was removed.'
         for: no-service-policy
       - repair: If Bind permission was removed by mistake, restore it.
-        command: |-
-          ziti edge create service-policy {.name|a name for the policy} Bind \
-            --identity-roles @{.identity} --service-roles '@{service}'
+        command: '@create-service-policy {.name|a name for the policy} Bind @{.identity} @{service}'
         warning: the identity can then receive the service's traffic immediately, so confirm first that it should.
         risky: true
       - repair: If hosting does not resume within a minute, restart the application.

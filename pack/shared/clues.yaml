@@ -41,7 +41,7 @@ clues:
     systemd: '^ (?:Starting|Started|Stopping|Stopped) .*(?:\.service|Ziti)|\.service: (?:Deactivated successfully|Succeeded|Consumed |Scheduled restart job)'
   risks: # a step of the pack that matches one needs `risky: true`
     grants-privileges: '(?i)\b(?:add|give|grant|set)\b[^.]*(?:CAP_|capabilit|NET_ADMIN)|\b(?:run|start)\b[^.,]* as (?:root|an? administrator)|--privileged|\bsetcap\b|\bchmod\b'
-    widens-access: '(?i)ziti edge (?:create|update) [\w-]*polic|\b(?:create|add|assign|widen)\b[^.,]*(?:\bpolicy\b|\ballowed[APS])|(?:^|[.,] |\b(?:and|or) )(?:open|allow) [^.,`]*(?:port|firewall|connections)|(?:^|[.,] )grant\b|disabled=false'
+    widens-access: '(?i)ziti edge (?:create|update) [\w-]*polic|@create-[\w-]*policy|\b(?:create|add|assign|widen)\b[^.,]*(?:\bpolicy\b|\ballowed[APS])|(?:^|[.,] |\b(?:and|or) )(?:open|allow) [^.,`]*(?:port|firewall|connections)|(?:^|[.,] )grant\b|disabled=false'
     deletes-something: '(?i)ziti \w+ (?:delete|re-enroll)|\brm -|\bprune\b|--vacuum|(?:^|[.,] |\b(?:and|or|then) )(?:delete|re-enroll|forget|wipe|revoke)\b|recipe-(?:rejoin|fresh-data|recover|enrol-router)'
   platforms:
     linux: '/var/lib/|/opt/openziti/|/etc/(?:systemd|resolv\.conf)|systemd(?:\[\d+\]|-resolved)|/dev/net/tun|\biptables\b|\.so\.\d'

@@ -65,10 +65,7 @@ signatures:
         expect: the routers that it may use, and whether each is online.
         for: no-edge-routers
       - repair: If the identity should have access, create a Dial policy for it.
-        command: |-
-          ziti edge create service-policy {.policy|a name for the policy} Dial \
-            --identity-roles @{.identity} --service-roles @{service}
-        warning: add `--posture-check-roles` if the service requires posture checks, or this policy bypasses them.
+        command: '@create-service-policy {.policy|a name for the policy} Dial @{.identity} @{service}'
         for: service-not-found
         risky: true
       - recipe: recipe-reach-controller

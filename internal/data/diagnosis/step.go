@@ -107,6 +107,13 @@ const (
 // "on" in front.
 var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside", "with", "as"}
 
+// AddWarning appends a sentence to the warning of the step, unless that has it already.
+func (s *Step) AddWarning(sentence string) {
+	if !strings.Contains(s.Danger, sentence) {
+		s.Danger = textutil.AppendSentence(s.Danger, sentence)
+	}
+}
+
 // Location returns where to perform the step as a phrase, such as "on the leader's host", or "" if it does not matter.
 func (s Step) Location() string {
 	m := strings.TrimSpace(s.Machine)
