@@ -32,7 +32,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 			d.fail(mappingValue(root, "clues"), "%s: %v", t.Name, err)
 		}
 	}
-	for _, t := range more.Versions {
+	for _, t := range slices.Concat(more.Versions, more.Upgrades) {
 		if _, ok := ParseVersionRange(t.Name); !ok {
 			d.fail(mappingValue(root, "clues"), "invalid versions %q; use comparisons such as \">=1.2 <2.1\"", t.Name)
 		}
@@ -41,6 +41,7 @@ func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
 	c.Risks, c.Rejections = append(c.Risks, more.Risks...), append(c.Rejections, more.Rejections...)
 	c.Wrappers, c.Errnos = append(c.Wrappers, more.Wrappers...), append(c.Errnos, more.Errnos...)
 	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
+	c.Upgrades = append(c.Upgrades, more.Upgrades...)
 }
 
 // checkCauseAndStepGuards checks the conditions of the causes and steps of a signature or a reason.

@@ -55,6 +55,9 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 		case t.Impact == "" && t.Member != "":
 			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, t.Member)
 		}
+		if t.Upgrades != "" && !slices.Contains(validUpgrades, t.Upgrades) {
+			c.fail(p, id, "%s: invalid upgrades %q; use controller, older-controller or affected-node", key, t.Upgrades)
+		}
 		r := c.set.recipes[t.Recipe]
 		switch {
 		case t.Recipe == "" && t.Do == "":
@@ -62,7 +65,7 @@ func (c *checker) checkRemedy(p position, id, key string, list []RemediationStep
 		case t.Recipe == "" && len(t.With) > 0:
 			c.fail(p, id, "%s: with is allowed only together with recipe", key)
 		case t.Recipe == "", t.Recipe == InnerError:
-		case t.Command+t.Write+t.Expect+t.RunOn+t.Member+string(t.Impact) != "":
+		case t.Command+t.Write+t.Expect+t.RunOn+t.Member+string(t.Impact)+string(t.Upgrades) != "":
 			c.fail(p, id, "%s: a step with recipe may only add do, warning, with, versions and conditions", key)
 		case r == nil:
 			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))

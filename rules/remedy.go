@@ -68,6 +68,7 @@ func (s *Set) prepareUnfilledSteps(out []diagnosis.Step) []diagnosis.Step {
 	out = diagnosis.SettleChoices(out)
 	for i := range out {
 		st := &out[i]
+		s.WarnOfUpgrade(st, AnyVersion)
 		if st.ForInnerError && st.Do == "" {
 			st.Do = "Fix the error that the message reports."
 		}

@@ -48,6 +48,8 @@ func (b *schemaBuilder) special(t reflect.Type) any {
 		return object{"enum": []string{"certain", "likely", "possible"}}
 	case reflect.TypeFor[diagnosis.StepImpact]():
 		return object{"enum": []string{"stop", "remove", impactReset, "empty"}}
+	case reflect.TypeFor[diagnosis.Upgrade]():
+		return object{"enum": validUpgrades}
 	case reflect.TypeFor[diagnosis.Verdict]():
 		return object{"enum": []string{"problem", "healthy", "not-assessable"}}
 	case reflect.TypeFor[Condition]():

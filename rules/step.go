@@ -32,6 +32,8 @@ type RemediationStep struct {
 	For    []string `yaml:"for" json:",omitempty"`   // the causes that it is for: "a", "a or b", "not a"
 	Risky  bool     `yaml:"risky" json:",omitempty"` // it widens access, grants privileges or deletes something
 	Causes []Cause  `yaml:"-" json:",omitempty"`     // the rule's own causes in For; see bindCauses
+	// Upgrades says which controllers it upgrades, so that it gets the warnings for their versions.
+	Upgrades diagnosis.Upgrade `yaml:"upgrades" json:",omitempty"`
 	// LastResort is what the default answer says in place of a step that only the full procedure should have.
 	LastResort string `yaml:"last-resort" json:",omitempty"`
 	// Translated is set if For comes from former keys; see keepsPlace.
@@ -80,7 +82,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 	acts := s.Purpose == diagnosis.ToRepair || s.Purpose == diagnosis.ToRestore
 	st := diagnosis.Step{
 		Do: s.Do, Command: s.Command, Machine: s.RunOn, Danger: s.Warning, Versions: s.Versions,
-		Impact: s.Impact, Member: s.Member, Purpose: s.Purpose, Risky: s.Risky,
+		Impact: s.Impact, Member: s.Member, Purpose: s.Purpose, Risky: s.Risky, Upgrades: s.Upgrades,
 		OpenPlatform: len(open.Platform) > 0, AsksRunning: s.isFor(Stopped) && !acts,
 		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,

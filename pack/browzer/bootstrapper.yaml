@@ -48,6 +48,7 @@ signatures:
       - prevent: >-
           Upgrade the controller, after reading the release notes for every intermediate version. Then start the
           bootstrapper.
+        upgrades: controller
       - confirm: Confirm that a BrowZer application loads.
 
   - id: browzer-certificate-expires

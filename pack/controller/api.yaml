@@ -30,6 +30,7 @@ signatures:
       - investigate: Identify the request and the reason from `uri` and `error`.
         for: error-unknown
       - repair: List the members, and upgrade those with an older version, one at a time.
+        upgrades: older-controller
         command: '@cluster list'
         expect: the same version in every row once the upgrade is complete.
         run-on: the controller's host

@@ -83,6 +83,7 @@ signatures:
         expect: an older version on this controller than on another, or than it ran before.
         run-on: each controller's host
       - repair: Upgrade all controllers to the newer version.
+        upgrades: older-controller
         warning: do not restore an older backup. The entry is intact, and you would lose later changes.
       - repair: Start the controller if it is down.
         command: '@start ziti-controller'
@@ -382,6 +383,7 @@ signatures:
         expect: an older version on this controller than on the leader.
         run-on: any member
       - prevent: Upgrade every controller to the newest version in the cluster.
+        upgrades: older-controller
         warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
       - check: Look for the same error.
         command: '@log ziti-controller | grep ''failed to create command'''

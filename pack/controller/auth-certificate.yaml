@@ -231,6 +231,7 @@ signatures:
         warning: an identity's old external ID stops working, including for external JWT authentication.
       - case: the claim's `location` is empty
         repair: Upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and later.
+        upgrades: controller
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
       - case: the claim is correct
         repair: Reissue the certificates with the required field.

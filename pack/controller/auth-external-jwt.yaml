@@ -388,6 +388,7 @@ signatures:
       - prevent: >-
           Upgrade the controller to 1.1.14 or later. If that is impossible or does not help, configure the signer with
           the provider's signing certificate instead of a JWKS endpoint.
+        upgrades: controller
         warning: with a static certificate, users are locked out when the provider rotates its key.
         for: illegal-base64-data
       - confirm: Confirm the fix by logging in through the identity provider.

@@ -445,6 +445,7 @@ diagnoses:
         member: '{node}'
       - case: to keep {node}'s data
         repair: Reinstall the newer version there, start it, and upgrade {node.alike-voters}.
+        upgrades: controller
         warning: the cluster is read-only from the start of {node} until every member runs the same version.
         if: {known: node.alike-voters}
       - case: to keep the older version
@@ -458,6 +459,7 @@ diagnoses:
         for: any
       - case: to keep all data
         repair: Reinstall the newer version.
+        upgrades: controller
         run-on: '{node}'
         warning: a cluster is read-only while its members run different versions.
         if: {unknown: node.alike-voters}

@@ -210,6 +210,7 @@ signatures:
         run-on: each controller's host
       - case: to keep all data
         repair: Reinstall the newer version.
+        upgrades: controller
         run-on: the controller's host
       - case: to keep all data
         repair: Start the controller.

@@ -77,6 +77,7 @@ signatures:
         expect: a claim whose `location` and `matcher` select a field that the certificate has.
       - case: the claim's `location` is empty
         repair: Upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and later.
+        upgrades: controller
         command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
       - case: the claim is correct
         repair: Reissue the certificate with the required field.

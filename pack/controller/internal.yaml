@@ -52,6 +52,7 @@ signatures:
       - prevent: >-
           Upgrade the controller. If it already runs the latest version, report the bug with the log message and its
           `backtrace`.
+        upgrades: controller
         run-on: the controller's host
         warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first

@@ -190,6 +190,7 @@ signatures:
         impact: stop
         member: '{.another}'
       - repair: Reinstall the package to complete the upgrade. With dnf, use `dnf reinstall`.
+        upgrades: controller
         command: sudo dpkg --configure open{package-unit|ziti-controller or ziti-router} || sudo apt install --reinstall open{package-unit|ziti-controller or ziti-router}
         run-on: the affected host
         warning: if prompted to configure it, answer no and locate your data, because `config.yml` is missing.

@@ -142,6 +142,7 @@ signatures:
         run-on: the other host
         for: no-version
       - repair: If it is not the controller, free the port or correct the address. Otherwise, upgrade the controller.
+        upgrades: older-controller
         for: no-version
       - check: Find the disconnected members.
         command: '@cluster list'
@@ -397,6 +398,7 @@ signatures:
         expect: the same version on every controller.
         run-on: each controller's host
       - repair: If they differ, upgrade the older ones. Otherwise, find the other application and stop it.
+        upgrades: older-controller
         warning: upgrade one at a time to preserve quorum. The cluster is read-only while versions differ.
       - recipe: recipe-confirm-members
 

@@ -439,6 +439,7 @@ diagnoses:
         run-on: '{away.member}'
         for: no-version
       - repair: If it is not the controller, free the port or correct the address. Otherwise, upgrade the controller.
+        upgrades: older-controller
         for: no-version
       - recipe: inner-error
       - repair: If {away.member} is gone for good, remove it from the cluster. A voter counts toward quorum until then.

@@ -227,6 +227,7 @@ signatures:
         expect: one leader. Otherwise, start the disconnected voters, or restore the network to them.
         run-on: the controller's host
       - repair: If the versions differ, finish the upgrade. The cluster is read-only until then.
+        upgrades: older-controller
         for: not apply-timed-out
       - repair: >-
           Find out what slows the cluster, usually a disk or the network. Put every controller's log in logs/, and

@@ -30,6 +30,7 @@ signatures:
         expect: different values in the VERSION column.
         run-on: a controller's host
       - prevent: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
+        upgrades: older-controller
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
@@ -87,6 +88,7 @@ signatures:
       - recipe: recipe-copy-model
         with: {node: any member}
       - repair: Upgrade the older controllers to the newest version in the cluster.
+        upgrades: older-controller
         warning: do not downgrade; an older version may not read the newer data. Restart one controller at a time.
       - confirm: Confirm that the versions match, and retry the change.
         command: '@cluster list'
@@ -119,6 +121,7 @@ signatures:
       - One controller runs a version before 1.2.1, as the `VERSION` column of `ziti agent cluster list` shows.
     steps:
       - prevent: Upgrade the older controller to the newest version in the cluster.
+        upgrades: older-controller
       - check: A few minutes after the upgrade, check that the controller is connected.
         command: '@cluster list'
         expect: true in its CONNECTED column.
@@ -159,10 +162,12 @@ diagnoses:
       - repair: >-
           Upgrade {behind|each controller that is behind} to {newest-version|the newest version in the cluster}:
           install that package, image or binary, and restart.
+        upgrades: older-controller
         warning: do not downgrade; an older version may not read the newer data. Restart one controller at a time.
         impact: stop
         member: '{.another}'
       - investigate: Confirm that every controller runs the same version, and upgrade any that is behind.
+        upgrades: older-controller
         command: '@cluster list'
         run-on: the leader
         for: resolved
@@ -284,6 +289,7 @@ diagnoses:
         expect: the VERSION of each. For one that is not connected, run `ziti version` on its host.
         run-on: the leader
       - repair: Install the version that the newer controllers run.
+        upgrades: older-controller
         run-on: each of those controllers
         warning: do not downgrade the newer controllers; an older version may not read their data.
       - repair: Restart the service. The controller catches up automatically.

@@ -47,6 +47,7 @@ signatures:
     meaning: The API handler panics while reading certificate dates, which a JWKS-based signer does not have.
     steps:
       - prevent: Upgrade the controller to 0.26.9 or later.
+        upgrades: controller
 
   - id: defect-ziti-853
     title: Authentication returns HTTP 500 for an incomplete externalIdClaim
@@ -65,6 +66,7 @@ signatures:
       - prevent: >-
           Upgrade the controller to 0.26.9 or later. Complete the claim only if the CA is meant to use external IDs.
           Version 0.26.9 still rejects auto-enrollment while the claim has no location.
+        upgrades: controller
         warning: a working claim locks out every device of the CA whose identity does not have the matching external ID.
 
   - id: defect-fabric-463
@@ -137,6 +139,7 @@ signatures:
     meaning: A stored signer's `certPem` contains no certificate, so the panic recurs at every startup.
     steps:
       - repair: Upgrade the controller to 0.25.10 or later and restart it, then set `certPem` on the signer.
+        upgrades: controller
         warning: >-
           restarting interrupts logins and new dials through this controller. In a cluster, restart one at a time.
 

@@ -66,6 +66,7 @@ signatures:
     meaning: The panic recurs at every startup of a new controller that has `bootstrapMembers`.
     steps:
       - repair: Upgrade the controller to 0.34.3 or later, and start it.
+        upgrades: controller
 
   - id: defect-ziti-1914
     title: 'Controller panics when a peer joins: assignment to entry in nil map'
@@ -79,6 +80,7 @@ signatures:
     meaning: A joining controller that advertises API addresses triggers the panic.
     steps:
       - prevent: Upgrade every controller to 0.34.3 or later.
+        upgrades: controller
 
   - id: defect-ziti-1916
     title: 'Dials in an HA cluster fail: token is malformed'
@@ -93,6 +95,7 @@ signatures:
       the same error.
     steps:
       - prevent: Upgrade routers and controllers to 0.34.3 or later.
+        upgrades: controller
 
   - id: defect-ziti-1854
     title: Controller panics when unrouting from a disconnected router
@@ -200,6 +203,7 @@ signatures:
     meaning: 'A Raft command that returns nothing triggers `sync/atomic: store of nil value into Value`.'
     steps:
       - prevent: Upgrade the controller to 0.31.1 or later.
+        upgrades: controller
 
   - id: defect-ziti-1423
     title: Controller panics when an edge router reconnects
@@ -249,6 +253,7 @@ signatures:
     meaning: A router asked to remove a terminator whose session still existed although its API session had ended.
     steps:
       - prevent: Upgrade the controller to 0.28.1 or later.
+        upgrades: controller
 
   - id: defect-edge-1386
     title: Updating an identity without an auth policy returns HTTP 500
@@ -292,6 +297,7 @@ signatures:
     meaning: A certificate-based signer without `kid` triggers the panic when it is created, and again at every startup.
     steps:
       - repair: Upgrade the controller to 0.27.6 or later and start it, then set `kid` on the signer.
+        upgrades: controller
 
   - id: defect-edge-1303
     title: Controller deadlocks while flushing heartbeats
@@ -337,3 +343,4 @@ signatures:
         run-on: "{.at|the controller's host}"
         for: stopped
       - prevent: Upgrade the controller to 0.27.0 or later, then start the router again.
+        upgrades: controller

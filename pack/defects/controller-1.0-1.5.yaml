@@ -27,6 +27,7 @@ signatures:
     meaning: The controller decodes `x5c` certificates incorrectly, so no client can authenticate with this signer.
     steps:
       - prevent: Upgrade the controller to 1.1.14 or later.
+        upgrades: controller
 
   - id: defect-ziti-2397
     title: External JWT authentication fails after signing key rotation
@@ -46,6 +47,7 @@ signatures:
       - prevent: >-
           Upgrade the controller to 1.1.14 or later. Versions 1.1.12 and 1.1.13 have this fix, but fail on a JWKS that
           contains `x5c`.
+        upgrades: controller
 
   - id: defect-ziti-2891
     title: Cluster restore panics on a controller that already has a database
@@ -62,6 +64,7 @@ signatures:
       - prevent: >-
           Upgrade the controller to 1.5.0 or later, then retry the restore. Do not delete the data directory as a
           workaround.
+        upgrades: controller
 
   - id: defect-ziti-2682
     title: Migrating a standalone database to a cluster fails at startup
@@ -77,6 +80,7 @@ signatures:
     meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
       - repair: Upgrade the controller to 1.3.1 or later, and start it.
+        upgrades: controller
       - repair: >-
           If the cluster then starts without the data, import the database as `zlog rules show raft-bootstrap-panic`
           describes.
@@ -93,6 +97,7 @@ signatures:
       The member list is not saved at first startup. In fixed versions, this message indicates a database problem.
     steps:
       - prevent: Upgrade the controller to 1.3.1 or later.
+        upgrades: controller
 
   - id: defect-ziti-2659
     title: OIDC authentication panics on an unsupported content type
@@ -123,6 +128,7 @@ signatures:
       - repair: >-
           If the identity and the service whose IDs are in the error both exist, remove the override with `ziti edge
           update identity-configs <identity> <service> <config> --remove`. Otherwise, upgrade to 1.2.0 or later.
+        upgrades: controller
       - confirm: Confirm that the config can now be deleted.
 
   - id: defect-ziti-2460
@@ -179,6 +185,7 @@ signatures:
     meaning: The joining controller's hello message contains no server certificate.
     steps:
       - prevent: Upgrade every controller to 1.1.5 or later.
+        upgrades: controller
 
   - id: defect-ziti-2055
     title: ziti agent cluster commands crash a standalone controller

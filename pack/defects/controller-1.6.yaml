@@ -15,6 +15,7 @@ signatures:
       `invalid kid` is expected for tokens issued before a certificate renewal.
     steps:
       - prevent: Upgrade the controller to 1.6.8 or later.
+        upgrades: controller
 
   - id: defect-ziti-3226
     title: Older controller drops interface updates from newer routers
@@ -29,6 +30,7 @@ signatures:
       Controllers older than 1.6.3 drop these reports (type 1052), which is harmless. Other types have other causes.
     steps:
       - repair: Ignore messages of type 1052, or upgrade the controller and then the routers to 1.6.8 or later.
+        upgrades: controller
 
   - id: defect-ziti-4206
     title: Controller deadlocks in the identity connection tracker
@@ -107,6 +109,7 @@ signatures:
           first. Without a claim, only enrolled certificates are accepted.
       - confirm: Confirm that a device with a certificate from this CA can enroll and authenticate.
       - prevent: Upgrade the controllers to at least 1.6.18 or 2.0.1, whichever is in or follows your release series.
+        upgrades: controller
 
   - id: defect-ziti-3658
     title: 'Controller cannot join the cluster: hello message too big'
@@ -127,6 +130,7 @@ signatures:
       - prevent: >-
           Upgrade all controllers to the same version: 1.6.16 or a later 1.6 release, or 2.0.0 or later. The cluster
           is read-only while their versions differ.
+        upgrades: controller
       - repair: >-
           If you cannot upgrade yet, shorten the hostnames that the dialing controller advertises. Its certificate must
           include the new names.
@@ -192,3 +196,4 @@ signatures:
     meaning: "`GetList` dereferences a nil pointer when the list's bucket does not exist."
     steps:
       - prevent: Upgrade the controller to 1.6.3 or later.
+        upgrades: controller

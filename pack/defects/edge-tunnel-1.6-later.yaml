@@ -128,12 +128,15 @@ signatures:
       unaffected:
         title: Controller advertises OIDC without an API address
         meaning: Controllers before 1.4.0 do this. The tunneler falls back to legacy authentication.
-        remedy: If the identity cannot authenticate, upgrade the controller.
+        remedy: >-
+          If the identity cannot authenticate, upgrade the controller. On a cluster member, first back it up and rename
+          the `raft` section of its configuration to `cluster`.
     meaning: >-
       The controller advertises OIDC without an API address, as versions before 1.4.0 do. The tunneler can then switch
       methods indefinitely at 100% CPU. A few messages at startup are harmless.
     steps:
       - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+        upgrades: controller
       - confirm: Confirm that the identity lists its services, and that you can connect to one.
 
   - id: defect-ziti-tunnel-android-484
@@ -234,6 +237,7 @@ signatures:
     meaning: With OIDC enabled on a controller before 1.4.0, authentication succeeds but all later requests fail.
     steps:
       - prevent: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+        upgrades: controller
 
   - id: defect-ziti-tunnel-sdk-c-1253
     title: Hosting tunneler rejects an address that is not in allowedAddresses
@@ -286,6 +290,7 @@ signatures:
       have the same info message, so zlog does not report this bug from a log.
     steps:
       - repair: Upgrade the tunneler to 1.18.5 or later, or the controller to 1.4.0 or later.
+        upgrades: controller
 
   - id: defect-ziti-sdk-c-939
     title: Tunneler crashes when an identity is removed

@@ -34,6 +34,7 @@ signatures:
       not report this bug from a log.
     steps:
       - prevent: Upgrade the controller to 1.3.2 or later.
+        upgrades: controller
       - check: >-
           Check whether the router's endpoints file (by default, `endpoints` beside its config) lists any controller.
       - repair: >-

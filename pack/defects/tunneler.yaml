@@ -56,6 +56,7 @@ signatures:
     steps:
       - repair: Retry the dial.
       - prevent: Upgrade the controller to 0.25.5 or later.
+        upgrades: controller
 
   - id: defect-edge-843
     title: Tunneler panics intercepting a UDP-only service

@@ -201,6 +201,7 @@ diagnoses:
         warning: this drops connections through the router.
       - prevent: >-
           Upgrade the controllers, then the routers, to 2.1.0 or later, if available. It fixes openziti/ziti#4196.
+        upgrades: controller
         versions: '<2.1'
       - confirm: Confirm that the routers are linked.
         command: ziti fabric list links 'limit none'

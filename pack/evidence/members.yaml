@@ -82,6 +82,7 @@ diagnoses:
       rolling upgrade.
     remedy:
       - repair: "Upgrade the controllers that run the older version, one at a time and the leader last."
+        upgrades: older-controller
         warning: Do not downgrade a controller. An older version cannot open a database that has been migrated.
       - confirm: "Confirm that all members report the same version."
         command: '@cluster list'

@@ -83,6 +83,7 @@ signatures:
         run-on: '{.at|the affected host}'
         for: stopped
       - prevent: If the crash recurs, upgrade to the latest version.
+        upgrades: affected-node
       - prevent: If that version also crashes, report the signal and the log lines before it.
     samples:
       match:

@@ -352,6 +352,7 @@ signatures:
         run-on: another member
       - case: every member crashes at the same index
         repair: Keep their data, upgrade them all to the same later version, and report the stack trace.
+        upgrades: controller
       - case: they have a leader and only this controller crashes
         repair: Reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node

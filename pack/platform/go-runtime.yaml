@@ -178,6 +178,7 @@ signatures:
       - prevent: >-
           If it had hung or crashed, upgrade it. If it hangs again, report it with a dump from `ziti agent stack`, which
           leaves the process running.
+        upgrades: affected-node
     samples:
       match:
         - |-
@@ -258,6 +259,7 @@ signatures:
         warning: this drops its connections until clients reconnect.
       - confirm: Confirm that the operation that hung now completes.
       - prevent: Upgrade to the latest version, since a deadlock is a bug.
+        upgrades: affected-node
       - prevent: If that version also hangs in {crash.function|the same function}, report it with the full dump.
     samples:
       match:
@@ -336,6 +338,7 @@ signatures:
       - This type of request triggers a controller bug, which may be fixed in a later version.
     steps:
       - prevent: If the panic recurs, upgrade the controller to the latest version.
+        upgrades: controller
       - investigate: >-
           If the latest version panics too, search https://github.com/openziti/ziti/issues for `{crash.called|panic
           caught}` to find a workaround. If there is no match, report the stack trace.
@@ -393,6 +396,7 @@ diagnoses:
       - repair: If the count grows, restart the process before it runs out of memory.
         warning: This drops its connections until clients reconnect.
       - prevent: Upgrade to the latest version. If the count still grows, report it with both dumps.
+        upgrades: affected-node
     confirm: [{command: ziti agent stack, expect: at least as many goroutines with that stack}]
     alternatives: [{cause: The process is busy, check: the count falls when the traffic does}]
     references: ["https://github.com/openziti/ziti/issues"]

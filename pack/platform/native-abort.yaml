@@ -48,6 +48,7 @@ signatures:
         run-on: '{.at|the affected host}'
         for: stopped
       - prevent: Upgrade to the latest version. If that also aborts, report the message and the log lines before it.
+        upgrades: affected-node
     samples:
       match:
         - '{"level":"error","msg":"crypto/mem.c:77: OpenSSL internal error: refcount error"}'

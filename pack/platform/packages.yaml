@@ -72,6 +72,7 @@ signatures:
         check: the preceding output names the file.
     steps:
       - repair: Finish the upgrade, keeping your versions of the files.
+        upgrades: controller
         command: sudo dpkg --force-confdef --force-confold --configure -a
         run-on: the host
       - check: List the package's new versions of those files, and copy any new settings into yours.

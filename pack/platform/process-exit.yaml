@@ -42,6 +42,7 @@ signatures:
       - repair: If the program should be running and is not, start it. # it may be a command, and not a service
         for: debugger
       - prevent: If the crash recurs, upgrade to the latest version.
+        upgrades: affected-node
       - prevent: If the latest version also crashes, save the stack trace for a bug report.
         command: sudo coredumpctl info -1
         run-on: the affected host
@@ -70,6 +71,7 @@ signatures:
           Search the ziti-sdk-c and ziti-tunnel-sdk-c issues for {crash.called|the first function in the stack trace}.
           If there is none, open one with the full stack trace.
       - prevent: If the crash recurs, upgrade to the latest version.
+        upgrades: affected-node
     samples:
       match:
         - |-
@@ -337,6 +339,7 @@ diagnoses:
         run-on: '{node}'
         for: [not zrok, stopped]
       - prevent: If the panic recurs, upgrade to the latest version, and repeat what failed.
+        upgrades: affected-node
         warning: do not delete or replace data to make it start. Data is rarely the cause.
       - prevent: >-
           If the latest version panics too, search {end.tracker|the program's issue tracker} for the panic message and
@@ -484,6 +487,7 @@ diagnoses:
         prevent: Add memory, or raise the service's `MemoryMax` or the container's limit.
       - case: the process crashed
         prevent: Upgrade it, and report the crash if it recurs.
+        upgrades: affected-node
       - case: otherwise
         prevent: Correct the liveness probe, watchdog or scheduled script that kills it.
     confirm:

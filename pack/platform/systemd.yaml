@@ -260,6 +260,7 @@ signatures:
         for: [killed-process, not own-limit]
       - case: the process held far more than usual
         prevent: Upgrade it, because it is probably leaking. Report the leak if it persists.
+        upgrades: affected-node
         for: [killed-process, not own-limit]
       - case: otherwise
         prevent: Add memory to the host, or move other workloads elsewhere.

@@ -80,6 +80,7 @@ signatures:
       - {id: answered, if: {text: [already connected, duplicate channel, JWT format legacy sessions]}}
     steps:
       - repair: Upgrade the controllers to 2.x, or return the router to 1.x.
+        upgrades: controller
         warning: back up the database before you upgrade a controller.
         for: does-not-support
       - repair: If the controller is not running, start it.

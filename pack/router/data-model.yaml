@@ -215,6 +215,7 @@ signatures:
         run-on: the controller's host
         for: not sync-strategy
       - prevent: Upgrade the controller or the router, whichever is older.
+        upgrades: controller
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: sync-strategy
       - confirm: Confirm that the router has logged `finished synchronizing api sessions` since the last error.
@@ -249,6 +250,7 @@ signatures:
         command: ziti fabric list routers 'true limit none'
         expect: the same minor version on routers and controllers.
       - repair: If they differ, upgrade everything to the same minor version, starting with the controllers.
+        upgrades: controller
         warning: back up the controller databases first. Restarting a router drops all of its connections.
       - prevent: If the panic recurs with matching versions, report it with the panic message.
     see-also: '`starting ziti router` follows once the router has been restarted.'

@@ -359,6 +359,7 @@ signatures:
       - repair: Restart the client so that it re-authenticates.
         run-on: the client's host
       - repair: If the error returns, upgrade the controllers to the latest version, then the routers one at a time.
+        upgrades: controller
         warning: back up the database first. Upgrading restarts each router and drops its connections.
       - confirm: >-
           Connect to a service from a client that was rejected, and confirm that the router does not log this error
@@ -467,6 +468,7 @@ signatures:
         if: {text: [unexpected controller response]}
     steps:
       - repair: If the router's version differs from the controller's, upgrade the older one. Otherwise, report a bug.
+        upgrades: controller
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: unexpected-response
       - recipe: recipe-reach-controller

@@ -189,6 +189,7 @@ signatures:
         expect: the same minor version.
         for: not not-sent
       - repair: If the versions differ, upgrade the older one.
+        upgrades: controller
         warning: back up the controller's database first. Restarting a router drops all of its connections.
         for: not not-sent
       - check: Check whether the router has reconnected.

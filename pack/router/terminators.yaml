@@ -387,6 +387,7 @@ signatures:
         command: ziti edge list terminators 'limit none'
         expect: a row for the service on this router within 3 minutes.
       - prevent: Upgrade the controller to match the routers' version.
+        upgrades: controller
         run-on: the controller's host
         warning: >-
           back up the database first with `ziti agent controller snapshot-db <file>`. Clients cannot authenticate or

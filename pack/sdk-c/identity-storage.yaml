@@ -551,7 +551,9 @@ signatures:
     meaning: This version has a bug that affects only 32-bit builds. The configuration is not at fault.
     steps:
       - repair: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
+        upgrades: affected-node
       - repair: If you cannot upgrade and the CPU supports it, install a 64-bit operating system and build.
       - confirm: Start the process, and confirm that it stays up.
       - prevent: Upgrade to the latest release. Avoid OpenZiti 1.1.13 to 1.6.5, which have a similar crash.
+        upgrades: affected-node
         for: resolved

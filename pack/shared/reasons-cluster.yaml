@@ -177,6 +177,7 @@ reasons:
         expect: one version in every row once the upgrade is complete.
         run-on: a controller's host
       - repair: Upgrade the older controllers one at a time to the newest version in the cluster.
+        upgrades: older-controller
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
@@ -200,6 +201,7 @@ reasons:
         expect: the same version on every controller.
         run-on: each controller's host
       - repair: Upgrade the older controllers one at a time to match the newest.
+        upgrades: older-controller
         run-on: the hosts with the older version
         warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to

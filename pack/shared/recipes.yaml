@@ -47,6 +47,7 @@ recipes:
       - do: >-
           Search the OpenZiti issues for {function|the first OpenZiti function in the stack trace}, and upgrade if a
           later version has a fix. If there is no issue, open one with the full stack trace.
+        upgrades: affected-node
 
   - id: recipe-copy-model
     title: Back up a running controller's database

@@ -45,6 +45,8 @@ type Step struct {
 	Conditional   bool   `json:"-"` // Do opens with a condition that the reader must test
 	Retry         string `json:"-"` // the part of Do that remains if its command cannot compare the logs
 
+	Upgrades Upgrade `json:"-"` // the controllers that it upgrades, if any
+
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
 
@@ -103,14 +105,26 @@ const (
 	ImpactReset  StepImpact = "empty"  // resets the member's data directory
 )
 
+// An Upgrade says which controllers a step upgrades.
+type Upgrade string
+
+// The upgrades.
+const (
+	UpgradesController      Upgrade = "controller"       // any or all of them
+	UpgradesOlderController Upgrade = "older-controller" // those that are behind the others, and may have no log
+	UpgradesAffectedNode    Upgrade = "affected-node"    // those among the finding's nodes, which may be any program
+)
+
 // prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
 // "on" in front.
 var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside", "with", "as"}
 
-// AddWarning appends a sentence to the warning of the step, unless that has it already.
-func (s *Step) AddWarning(sentence string) {
-	if !strings.Contains(s.Danger, sentence) {
-		s.Danger = textutil.AppendSentence(s.Danger, sentence)
+// AddWarning appends text to the warning of the step. Like any warning, text begins in lowercase.
+func (s *Step) AddWarning(text string) {
+	if s.Danger == "" {
+		s.Danger = text
+	} else if text != "" {
+		s.Danger = textutil.AppendSentence(s.Danger, UpperFirst(text))
 	}
 }
 

@@ -26,9 +26,9 @@ func (d *draft) takeBugFix() {
 		}
 		d.Remediation = []diagnosis.Step{{Do: do}}
 	case bug != nil:
-		d.Remediation = d.withUpgrade(d.Remediation, bug, version)
+		d.Remediation = d.withUpgrade(d.Remediation, c.Signature, version)
 	case confirmed != nil:
-		fix := d.withUpgrade(stepsOrRemedy(confirmed.Steps, confirmed.Remedy), confirmed.Signature.Bug, version)
+		fix := d.withUpgrade(stepsOrRemedy(confirmed.Steps, confirmed.Remedy), confirmed.Signature, version)
 		d.Remediation = rules.HandOver(d.Remediation, fix)
 	}
 }
@@ -41,7 +41,7 @@ func (d *draft) repairsConclusiveBug() bool {
 // upgradeForConclusiveBug adds the upgrade for a bug that the lines prove, whichever rule owns the plan.
 func (d *draft) upgradeForConclusiveBug() {
 	if c := d.Finding; c.Kind == finding.Signature && c.IsConclusiveBug() {
-		d.Remediation = d.withUpgrade(d.Remediation, c.Signature.Bug, c.Scope.Node(c.LastLine().Node).Version)
+		d.Remediation = d.withUpgrade(d.Remediation, c.Signature, c.Scope.Node(c.LastLine().Node).Version)
 	}
 }
 
@@ -82,8 +82,9 @@ func (d *draft) postponeStart() {
 	}
 }
 
-// withUpgrade adds the upgrade that fixes a bug, unless a step names that version already.
-func (d *draft) withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version string) []diagnosis.Step {
+// withUpgrade adds the upgrade that fixes the bug of sig, unless a step names that version already.
+func (d *draft) withUpgrade(steps []diagnosis.Step, sig *rules.Signature, version string) []diagnosis.Step {
+	bug := sig.Bug
 	fix := bug.NearestFix(version)
 	if fix == "" || bug.IsAbsentFrom(version) {
 		return steps
@@ -95,18 +96,23 @@ func (d *draft) withUpgrade(steps []diagnosis.Step, bug *rules.Bug, version stri
 	if slices.ContainsFunc(steps, namesFix) {
 		return steps
 	}
-	if version == "" && len(bug.Fixed) > 1 {
-		return withFix(steps, "Upgrade to at least "+bug.WithProduct(textutil.Or(bug.Fixed))+
-			", whichever is in or follows your release series.")
+
+	upgrade := diagnosis.Step{
+		Do:      "Upgrade to " + bug.WithProduct(fix) + " or a later patch release.",
+		Purpose: diagnosis.ToPrevent, Upgrades: d.set.UpgradeFor(sig),
 	}
-	return withFix(steps, "Upgrade to "+bug.WithProduct(fix)+" or a later patch release.")
+	if version == "" && len(bug.Fixed) > 1 {
+		upgrade.Do = "Upgrade to at least " + bug.WithProduct(textutil.Or(bug.Fixed)) +
+			", whichever is in or follows your release series."
+	}
+	return withFix(steps, upgrade)
 }
 
 // withFix inserts an upgrade after the repair and the workarounds, which are quicker to apply.
-func withFix(steps []diagnosis.Step, do string) []diagnosis.Step {
+func withFix(steps []diagnosis.Step, upgrade diagnosis.Step) []diagnosis.Step {
 	at := len(steps)
 	for at > 0 && steps[at-1].Purpose == diagnosis.ToInvestigate && steps[at-1].Case == "" {
 		at-- // no repair depends on it, and the cause is known
 	}
-	return slices.Insert(steps, at, diagnosis.Step{Do: do, Purpose: diagnosis.ToPrevent})
+	return slices.Insert(steps, at, upgrade)
 }

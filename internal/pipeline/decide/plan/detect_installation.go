@@ -59,6 +59,7 @@ func (a *stepAdapter) markClustered(whole *finding.Scope) {
 			continue
 		}
 		for _, m := range whole.Of(id) {
+			a.logsRaft[m.Node] = true
 			if home := a.installations[m.Node]; home.ID() != "" && !home.Clustered {
 				home.Clustered = true
 				a.installations[m.Node] = home

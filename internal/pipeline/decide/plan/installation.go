@@ -22,13 +22,14 @@ type stepAdapter struct {
 	panicKinds    map[string]diagnosis.Kind  // by node name, the component that its stack trace shows
 	runsV2        bool                       // the controllers and routers, as far as the logs show
 	crashed       []string                   // the cluster members that are down after a crash
+	logsRaft      map[string]bool            // by node name
 	recipes       map[string]*referredRecipe // cache for recipe
 }
 
 func newStepAdapter(set *rules.Set, given rules.GivenInstallations) *stepAdapter {
 	return &stepAdapter{
 		set: set, detector: set.InstallationDetector(), given: given,
-		installations: map[string]rules.DetectedInstallation{},
+		installations: map[string]rules.DetectedInstallation{}, logsRaft: map[string]bool{},
 	}
 }
 

@@ -34,6 +34,7 @@ var edits = []struct {
 	{(*draft).orderForOngoing, complete},
 	{(*draft).askForBranch, readable},
 	{(*draft).fitMembers, complete},
+	{(*draft).warnOfUpgrades, readable},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
 	{(*draft).adaptToInstallations, readable},
@@ -109,6 +110,7 @@ func Message(
 	}
 	d.replace(stepsOrRemedy(meaning.Steps, meaning.Remedy))
 	d.askForBranch()
+	d.warnOfUpgrades()
 	d.adaptToInstallations()
 	d.separateHostVariables()
 	d.simplifyCommands()
