@@ -180,19 +180,19 @@ func TestCompareClusters_CommandsFitTheKeptData(t *testing.T) {
 	}).compare(1, "ctrl1", "ctrl2")
 
 	const want = `
-  Recreate router east (r3), adding its attributes and options.
-  Its name is taken on ctrl1, so give it another:
+  The name of router east (r3) is taken on ctrl1.
+  Recreate it under another name, adding its attributes and options:
     ziti edge create edge-router -o router-1.jwt -i ctrl1 east-r3
-  Recreate router west (r4), adding its attributes and options.
-  Its name is taken on ctrl1, so give it another:
+  The name of router west (r4) is taken on ctrl1.
+  Recreate it under another name, adding its attributes and options:
     ziti edge create edge-router -o router-2.jwt -i ctrl1 west-r4
   Re-enroll identity anna (i1), replacing its pending enrollment:
     ziti edge delete enrollment -i ctrl1 -- '-e1' &&
     ziti edge create enrollment ott -o identity-1.jwt -i ctrl1 i1
   Re-enroll identity ben (i2):
     ziti edge create enrollment ott -o identity-2.jwt -i ctrl1 i2
-  Recreate identity gateway (g2), adding its attributes and options.
-  Its name is taken on ctrl1, so give it another:
+  The name of identity gateway (g2) is taken on ctrl1.
+  Recreate it under another name, adding its attributes and options:
     ziti edge create identity -o identity-3.jwt -i ctrl1 gateway-g2
   Recreate identity west (i4), adding its attributes and options:
     ziti edge create identity -o identity-4.jwt -i ctrl1 west

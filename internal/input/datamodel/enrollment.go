@@ -93,8 +93,8 @@ func (en enrollee) instruction(kept *Model, e entity, taken map[string]bool, tok
 		return []string{fmt.Sprintf("Re-enroll %s:", subject), kept.command(reissue, id)}
 	case taken[e.name()]:
 		return []string{
-			fmt.Sprintf("Recreate %s, adding its attributes and options.", subject),
-			fmt.Sprintf("Its name is taken on %s, so give it another:", kept.name),
+			fmt.Sprintf("The name of %s is taken on %s.", subject, kept.name),
+			"Recreate it under another name, adding its attributes and options:",
 			kept.command(create, e.name()+"-"+id),
 		}
 	default:
