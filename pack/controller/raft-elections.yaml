@@ -37,6 +37,7 @@ signatures:
     severity: warning
     when:
       - {msg: "heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election"}
+    effect: vote-lost
     harmless-note: This is expected on a non-voter, which waits for the voters to elect a leader.
     meaning: >-
       The heartbeat timeout expired, but this controller cannot start an election. Its latest member list, which may

@@ -69,7 +69,8 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	if res.Reason == diagnosis.NothingFound || res.Reason == diagnosis.EndsFailing {
 		res.Disconnected = slices.DeleteFunc(out.Views.Disconnected(), out.hidden.ExcusesLoss)
 	}
-	res.Stopped = history.Stopped(a.Node)
+	isMeantToStayDown := func(stop diagnosis.Stop) bool { return history.IsRemoved(stop.Node) }
+	res.Stopped = slices.DeleteFunc(history.Stopped(a.Node), isMeantToStayDown)
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out

@@ -63,6 +63,7 @@ const (
 	StorageOpened    Effect = "storage-opened"
 	Transfer         Effect = "transfer"
 	Unreachable      Effect = "unreachable"
+	VoteLost         Effect = "vote-lost" // the latest member list, not yet committed, gives the writer no vote
 	VoteRefused      Effect = "vote-refused"
 	VoteRequested    Effect = "vote-requested"
 	Waiting          Effect = "waiting"

@@ -26,9 +26,11 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 	allRetried := j.Rules.RetrySettings(sig) != nil &&
 		!slices.ContainsFunc(all, func(c rules.HarmlessCondition) bool { return c.DependsOnEpisode() })
 	isAtRaftLayer := allRetried && j.Rules.LayerOf(sig) == rules.RaftLayer
+	isAtControlLayer := j.Rules.LayerOf(sig) == rules.ControlLayer
 	for _, m := range ms {
 		// Failures to reach an address that the cluster no longer uses are reported by the rules about its history.
-		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture(capture.Address))
+		harmless := isAtRaftLayer && j.History.IsAbandoned(m.Capture(capture.Address)) ||
+			isAtControlLayer && j.concernsLeavingMember(m)
 		timed := allRetried
 		for i := range all {
 			if holds[i](m) {
@@ -45,6 +47,16 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 		}
 	}
 	return retried, fatal
+}
+
+// concernsLeavingMember reports whether either end of the control channel in m is a controller that is leaving its
+// cluster.
+func (j *judge) concernsLeavingMember(m *event.Match) bool {
+	if !j.History.HasRemovals() { // finding the peer is slow
+		return false
+	}
+	isLeaving := func(name string) bool { return j.History.IsLeaving(name, m.At) && j.History.IsLeaving(name, m.LastAt) }
+	return isLeaving(m.Node) || isLeaving(j.Peer(m))
 }
 
 // exitsInLoop reports whether m is a fatal error in a crash loop. The restart that follows it is then no recovery.
