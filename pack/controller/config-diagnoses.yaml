@@ -393,8 +393,12 @@ diagnoses:
         command: '@resolve {dial.address.host|the host in that address}'
         expect: the member's IP address. No output means that the name still does not resolve.
         run-on: '{node}'
-      - repair: Restore the DNS record, or add the name to each member's hosts file.
-        warning: do not change the advertised address instead, or the controller must be re-added to the cluster.
+      - repair: >-
+          Create or restore the DNS record, or add the name to the hosts file of each member and router. Routers are
+          sent the same address.
+        warning: >-
+          do not change the advertised address instead. Raft keeps the old one until a leader stores another, as
+          `zlog rules show recipe-move-member` describes.
       - confirm: Confirm that every member has connected.
         command: '@cluster list'
         expect: one leader, and true in every row of the CONNECTED column.
@@ -430,6 +434,25 @@ diagnoses:
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     resolved-summary: The cluster kept dialing {change.member} at {change.old}, where it could no longer be reached.
     remedy:
+      - repair: >-
+          Restore the old address, {change.stored}, in `ctrl.listener` and `ctrl.options.advertiseAddress`, and restart
+          the controller. If the host cannot have that address, forward it to the new one.
+        command: '@restart ziti-controller'
+        run-on: '{change.displaced}'
+        warning: do not reset or initialize a member. Its data is intact.
+        if: {known: change.displaced, unknown: change.several}
+      - repair: >-
+          Restore the old addresses in `ctrl.listener` and `ctrl.options.advertiseAddress`, and restart each controller.
+          If a host cannot have its old address, forward that to the new one.
+        command: '@restart ziti-controller'
+        run-on: '{change.displaced}'
+        warning: do not reset or initialize a member. Its data is intact.
+        if: {known: change.several}
+      - repair: >-
+          Once there is a leader, move one controller at a time. Only a leader can store a new address and send it to
+          the routers.
+        command: zlog rules show recipe-move-member
+        if: {known: change.displaced}
       - repair: Restore the old address, {change.old}, and restart the controller.
         run-on: '{change.member}'
         warning: >-
@@ -444,13 +467,10 @@ diagnoses:
       - case: the move was a mistake
         repair: Restore the old address, {change.old}, restart the controller and stop here.
         run-on: '{change.member}'
-        if: {known: change.leader, unknown: change.irreplaceable}
+        if: {known: change.leader, unknown: [change.irreplaceable, change.displaced]}
       - case: to keep the old address
         repair: Point {change.old} back to the controller, using DNS or a secondary IP address. Keep it in the SANs.
-        warning: >-
-          if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
-          addresses, then move one controller at a time.
-        if: {unknown: change.leader}
+        if: {unknown: [change.leader, change.displaced]}
       - repair: Transfer leadership to another voter, because a leader cannot add itself again.
         command: '@cluster transfer-leadership'
         run-on: '{change.member}'
@@ -464,7 +484,7 @@ diagnoses:
           other: '{change.other}'
           voter: '{change.voter}'
           non-voter: '{change.non-voter}'
-        if: {known: change.leader, unknown: change.irreplaceable}
+        if: {known: change.leader, unknown: [change.irreplaceable, change.displaced]}
       - case: to use the new address
         recipe: recipe-move-member
         with:
@@ -475,7 +495,10 @@ diagnoses:
           other: '{change.other}'
           voter: '{change.voter}'
           non-voter: '{change.non-voter}'
-        if: {unknown: change.leader}
+        warning: >-
+          if several voters have moved, the cluster may have no leader, and re-adding then fails. Restore the old
+          addresses, then move one controller at a time.
+        if: {unknown: [change.leader, change.displaced]}
       - prevent: When you move a controller, add it again with its new address as soon as it has started.
         command: zlog rules show recipe-move-member
         for: resolved
@@ -491,6 +514,13 @@ diagnoses:
     resolved-by:
       - {see: fact:recovered, where: {trouble: $change.trouble}}
     when:
+      - name: several voters have moved
+        confidence: likely
+        headline: '{change.displaced} are not at the addresses that the cluster has for them'
+        summary: These voters are running, but cannot be reached at {change.stored}.
+        steps:
+          - {see: [fact:address-changed, fact:address-left], at: node, as: change, where: {several: "yes"}}
+          - {absent: [addr-in-use, addr-not-local], during: change}
       - {confidence: likely, steps: [{see: fact:address-changed, at: node, as: change}]}
       - name: running but unreachable at the stored address
         confidence: likely

@@ -91,6 +91,33 @@ recipes:
         run-on: the affected host
         if: {unknown: unit}
 
+  - id: recipe-restore-leader # precedes a step that needs a leader, if the cluster has none
+    title: Restore a leader before changing the members
+    steps:
+      - restore: >-
+          Bring back {missing}, because the cluster has no leader and cannot be changed without one. A majority of the
+          voters must be running and reachable at their stored addresses.
+        if: {known: missing}
+      - restore: >-
+          Find out why the voters elect no leader, and repair that first. The cluster cannot be changed without one.
+        if: {unknown: missing}
+
+  - id: recipe-leave-retired # replaces a plan that would start a removed member
+    title: Keep a removed controller stopped
+    steps:
+      - repair: Disable the controller instead of repairing it, because it was removed from the cluster.
+        command: '@disable ziti-controller'
+        run-on: '{retired|the removed controller}'
+        warning: >-
+          never start it with its old data, which conflicts with the cluster's. To use it again, follow `zlog rules show
+          recipe-fresh-data`.
+        impact: stop
+        member: '{retired}'
+      - confirm: Confirm that the remaining members are connected.
+        command: '@cluster list'
+        expect: one leader, and no row for {retired|the removed controller}.
+        run-on: the leader
+
   - id: recipe-find-past-cause # begins the plan of a resolved incident whose rule has nothing to investigate
     title: Find the cause of a resolved incident
     steps:

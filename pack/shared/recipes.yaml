@@ -386,6 +386,7 @@ recipes:
       Add the member again at its new address while another member leads. It keeps its data and its voter status.
       Afterward, the member list shows it once, as connected.
     requires:
+      - If it is the only member, use `zlog rules show recipe-move-only-member` instead.
       - If the member is a voter, confirm that the other voters are running and are a majority without it.
       - Confirm that the member is running at the new address, and that its certificate's SANs include that address.
     steps:
@@ -403,6 +404,9 @@ recipes:
       - do: '{do|Add the controller again at its new address.}'
         command: '@cluster add {address|the new address (tls:HOST:PORT)} --voter={voter|the value in the VOTER column for its stored address}'
         run-on: '{other|the leader}'
+        expect: >-
+          success. The cluster sends its routers the new address. On a router that knows no other member, correct
+          `ctrl.endpoint` and the saved endpoints file, and restart it.
       - confirm: Confirm that the member has reconnected.
         command: '@cluster list'
         expect: one row for it, connected at the address that it now advertises.

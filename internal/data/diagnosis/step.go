@@ -39,6 +39,9 @@ type Step struct {
 	Risky         bool   `json:"-"` // it widens access, grants privileges or deletes something
 	AsksRunning   bool   `json:"-"` // it finds out whether the process on Machine is running
 	StartsStopped bool   `json:"-"` // it starts the process on Machine, if that has stopped
+	Starts        bool   `json:"-"` // its command starts or restarts a process
+	NeedsLeader   bool   `json:"-"` // its command changes the members or the leader of a cluster
+	AddsMember    bool   `json:"-"` // its command adds a controller to a cluster
 	AppliesRepair bool   `json:"-"` // it only starts or restarts a process, as any repair requires
 	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
 	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows

@@ -58,7 +58,7 @@ func (raft *Raft) IsLeaving(name string, at time.Time) bool {
 
 	r := raft.roster
 	mb := r.named(name)
-	if mb == nil || len(mb.removals) == 0 {
+	if name == "" || mb == nil || len(mb.removals) == 0 {
 		return false
 	}
 

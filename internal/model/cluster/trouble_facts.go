@@ -117,21 +117,24 @@ func (r *roster) reportRemoved(t *Trouble) {
 func (r *roster) reportMoved(t *Trouble) {
 	st := t.Subject
 	r.addFact(t, fact.AddressChanged, r.reporterOf(st), slices.Concat([]*event.Match{st.announcement}, proofOf(st)),
-		append(seatCaptures(t), "new", st.NewAddress, "leader", t.Snapshot.Leader)...)
+		append(r.seatCaptures(t), "new", st.NewAddress, "leader", t.Snapshot.Leader)...)
 }
 
 func (r *roster) reportNotListening(t *Trouble) {
 	st := t.Subject
-	r.addFact(t, fact.AddressLeft, st.failures[0].by, proofOf(st), seatCaptures(t)...)
+	r.addFact(t, fact.AddressLeft, st.failures[0].by, proofOf(st), r.seatCaptures(t)...)
 }
 
 // seatCaptures returns what the steps need to know to add the subject of t again. OpenZiti removes a member before it
 // adds it, so another voter must lead, and the others cannot elect one unless they are a majority.
-func seatCaptures(t *Trouble) []string {
+func (r *roster) seatCaptures(t *Trouble) []string {
 	st, s := t.Subject, t.Snapshot
 	captures := []string{"member", st.Name, "old", st.Address}
 	if st.Suffrage != "" {
 		captures = append(captures, "voter", strconv.FormatBool(st.Suffrage == diagnosis.Voter))
+	}
+	if loss := r.lostQuorum(); loss != nil && !t.IsOver() && st.MayVote() && s.Leader != st.Name {
+		return append(captures, displacedCaptures(st, loss.Snapshot)...)
 	}
 	if !st.MayVote() {
 		return append(captures, "non-voter", "yes", "other", s.Leader)
@@ -146,6 +149,27 @@ func seatCaptures(t *Trouble) []string {
 		return append(captures, "irreplaceable", "yes")
 	}
 	return append(captures, "leads", "yes")
+}
+
+// displacedCaptures lists the voters that a cluster without a leader misses at their stored addresses, beginning with
+// subject.
+func displacedCaptures(subject *Status, s *Snapshot) []string {
+	displaced := []*Status{subject}
+	for _, st := range s.Voters() {
+		isRefusing := st.IsProven() && slices.ContainsFunc(st.failures, (*failure).isRefusal)
+		if st.member != subject.member && (st.NewAddress != "" || isRefusing) {
+			displaced = append(displaced, st)
+		}
+	}
+
+	var addresses []string
+	for _, st := range displaced {
+		addresses = append(addresses, st.Address)
+	}
+	return []string{
+		"displaced", textutil.And(Names(displaced)), "stored", textutil.And(addresses),
+		"several", valueIf(len(displaced) > 1, "yes"),
+	}
 }
 
 func (r *roster) reportPartition(t *Trouble) {

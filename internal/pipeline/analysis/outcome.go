@@ -69,11 +69,19 @@ func (sess *Session) buildOutcome(all []diagnosis.Source) *Outcome {
 	if res.Reason == diagnosis.NothingFound || res.Reason == diagnosis.EndsFailing {
 		res.Disconnected = slices.DeleteFunc(out.Views.Disconnected(), out.hidden.ExcusesLoss)
 	}
-	isMeantToStayDown := func(stop diagnosis.Stop) bool { return history.IsRemoved(stop.Node) }
-	res.Stopped = slices.DeleteFunc(history.Stopped(a.Node), isMeantToStayDown)
+	res.Stopped = slices.DeleteFunc(history.Stopped(a.Node), func(stop diagnosis.Stop) bool {
+		return history.IsRetired(stop.Node) && !needsRepair(res, stop.Node)
+	})
 	res.RestoreLineNumbers()
 	replaceNilSlices(res)
 	return out
+}
+
+// needsRepair reports whether an ongoing finding is about a node.
+func needsRepair(res *diagnosis.Result, node string) bool {
+	return slices.ContainsFunc(res.Diagnoses, func(d diagnosis.Diagnosis) bool {
+		return d.Status == diagnosis.Ongoing && slices.Contains(d.Nodes, node)
+	})
 }
 
 // FillCollectedValues completes the commands in the result with the names and paths in evidence files. Redaction

@@ -18,7 +18,8 @@ var (
 		oneOf("one-sided", "yes"), oneOf("merely-stopped", "yes"), oneOf("all-stopped", "yes"),
 		oneOf("too-few-voters", "yes"))
 	seat = slices.Concat(values("member old other"), oneOf("voter", "true false"),
-		oneOf("non-voter", "yes"), oneOf("leads", "yes"), oneOf("irreplaceable", "yes"))
+		oneOf("non-voter", "yes"), oneOf("leads", "yes"), oneOf("irreplaceable", "yes"),
+		values("displaced stored"), oneOf("several", "yes"))
 	linkOutages = slices.Concat(values("from to times since until for cut"), oneOf("now", "yes no"))
 )
 

@@ -23,7 +23,7 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 	best := map[event.Position]*rules.Signature{}
 	for _, m := range s.Matches {
 		sig := s.Rules.Signature(m.Signature)
-		if sig == nil || sig.Bug != nil || !isSymptom(s.Rules, sig, m, premises) {
+		if sig == nil || sig.Bug != nil || !isSymptom(s.Rules, sig, m, premises) || followsRemoval(s, sig, m) {
 			continue
 		}
 		if other := best[m.Position()]; other == nil || sig.Specificity() > other.Specificity() {
@@ -51,6 +51,12 @@ func Doubts(s *finding.Scope) []*finding.Candidate {
 			a.Lines[0].At.Compare(b.Lines[0].At))
 	})
 	return all
+}
+
+// followsRemoval reports whether m only shows that a removed controller has lost its leader or its routers.
+func followsRemoval(s *finding.Scope, sig *rules.Signature, m *event.Match) bool {
+	layer := s.Rules.LayerOf(sig)
+	return (layer == rules.RaftLayer || layer == rules.ControlLayer) && s.History.IsLeaving(m.Node, m.At)
 }
 
 func isSymptom(s *rules.Set, sig *rules.Signature, m *event.Match, premises map[string]signatureRole) bool {

@@ -3,6 +3,7 @@ package describe
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"zlog/internal/base/textutil"
 	"zlog/internal/data/diagnosis"
@@ -31,6 +32,8 @@ var faultPlaceholders = fill.Table[faultContext]{
 		{Name: "subject", Says: "The nodes at fault, with their kinds",
 			Value: faultContext.subject,
 			List:  faultContext.placeNames},
+		{Name: "member", Says: "The cluster member at fault, if the connections to its advertised address fail",
+			Value: faultContext.member},
 		{Name: "others", Says: "Their peers",
 			Value: func(c faultContext) string { return listNames(c.otherNames()) },
 			List:  faultContext.otherNames},
@@ -69,6 +72,18 @@ func faultValues(c *finding.Linked) fill.ValueFunc {
 // faultLists returns the lists that go with faultValues and incidentValues.
 func faultLists(c *finding.Linked) fill.ListFunc {
 	return faultPlaceholders.Lists(faultContext{Linked: c, fault: c.Incident.Fault}, incidentLists(c))
+}
+
+func (c faultContext) member() string {
+	names := c.placeNames()
+	isToControlPort := func(e finding.Edge) bool { return e.Layer == rules.ControlLayer || e.Layer == rules.RaftLayer }
+	if len(names) != 1 || !slices.ContainsFunc(c.fault.Edges, isToControlPort) {
+		return ""
+	}
+	if c.Scope.History.Now().Find(names[0]) == nil {
+		return ""
+	}
+	return names[0]
 }
 
 func (c faultContext) placeNames() []string {

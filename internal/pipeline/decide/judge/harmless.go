@@ -2,6 +2,7 @@ package judge
 
 import (
 	"cmp"
+	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
+	"zlog/internal/input/inventory"
 	"zlog/rules"
 	"zlog/rules/solve"
 )
@@ -52,11 +54,18 @@ func (j *judge) splitRetriedAndFatal(sig *rules.Signature, ms []*event.Match) (r
 // concernsLeavingMember reports whether either end of the control channel in m is a controller that is leaving its
 // cluster.
 func (j *judge) concernsLeavingMember(m *event.Match) bool {
-	if !j.History.HasRemovals() { // finding the peer is slow
+	if !j.History.HasRemovals() { // reading a line is slow
 		return false
 	}
-	isLeaving := func(name string) bool { return j.History.IsLeaving(name, m.At) && j.History.IsLeaving(name, m.LastAt) }
-	return isLeaving(m.Node) || isLeaving(j.Peer(m))
+
+	isLeaving := func(name string) bool {
+		return j.History.IsLeaving(name, m.At) && j.History.IsLeaving(name, m.LastAt)
+	}
+	namesLeaving := func(ref rules.Reference) bool {
+		address := "tls:" + net.JoinHostPort(ref.Host, ref.Port)
+		return ref.Kind == string(inventory.Controller) && (isLeaving(ref.ID) || isLeaving(address))
+	}
+	return isLeaving(m.Node) || slices.ContainsFunc(j.Read(m)[0].References, namesLeaving)
 }
 
 // exitsInLoop reports whether m is a fatal error in a crash loop. The restart that follows it is then no recovery.

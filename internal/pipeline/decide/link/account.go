@@ -55,7 +55,7 @@ func (g *group) keepAccount() {
 		return
 	}
 	if isRejection(lead) {
-		if !accountsFor(lead, fault) {
+		if !accountsFor(lead, fault) && !quotesAllEdges(lead, fault) {
 			return
 		}
 		if !fault.Observation {
@@ -63,6 +63,19 @@ func (g *group) keepAccount() {
 		}
 	}
 	g.Fault, g.Arguments = nil, nil
+}
+
+// quotesAllEdges reports whether a fault was inferred only from lines that the diagnosis of f accounts for.
+func quotesAllEdges(f *finding.Failure, fault *finding.Fault) bool {
+	if f.Of.Kind != finding.Rule {
+		return false
+	}
+
+	isQuoted := map[*event.Match]bool{}
+	for _, m := range slices.Concat(f.Of.Lines, f.Of.Supporting) {
+		isQuoted[m] = true
+	}
+	return !slices.ContainsFunc(fault.Edges, func(e finding.Edge) bool { return !isQuoted[e.Line] })
 }
 
 // accountsFor reports whether a rejection is about the place of a fault, and lasted as long. A router that has been

@@ -196,7 +196,8 @@ func (o onset) isProducedBy(c *change.Change) bool {
 	g, lead := o.g, o.g.Lead()
 	isSelfEvident := lead.Of.IsConclusiveBug() || lead.Of.Signature == o.Rules.Signature(c.Line.Signature) ||
 		lead.Of.Trouble() != nil
-	if isSelfEvident || lead.Displaced || !slices.Contains(o.suspects, c.Line.Node) {
+	isOwnEvidence := lead.Of.Kind == finding.Rule && slices.Contains(lead.Of.Rule.Evidence, c.Line.Signature)
+	if isSelfEvident || isOwnEvidence || lead.Displaced || !slices.Contains(o.suspects, c.Line.Node) {
 		return false
 	}
 	breaks := func(layer rules.Layer) bool { return c.CanBreak(string(layer)) && o.concerns(c.Line, g) }

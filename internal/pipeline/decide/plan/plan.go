@@ -35,6 +35,7 @@ var edits = []struct {
 	{(*draft).askForBranch, readable},
 	{(*draft).fitMembers, complete},
 	{(*draft).warnOfUpgrades, readable},
+	{(*draft).leaveRetiredStopped, complete},
 
 	// Write their commands and hosts. Adapting needs the roles that nameHosts replaces.
 	{(*draft).adaptToInstallations, readable},
@@ -46,6 +47,7 @@ var edits = []struct {
 	// Finish the plan. Only now do equal steps look the same.
 	{(*draft).restoreConsequences, complete},
 	{(*draft).restoreOnce, complete},
+	{(*draft).restoreLeaderFirst, complete},
 	{(*draft).putConfirmationFirst, complete},
 	{(*draft).deferDestructiveSteps, readable},
 	{(*draft).useUnitStates, complete},

@@ -26,6 +26,11 @@ func restoresService(st diagnosis.Step) bool {
 	return st.Purpose == diagnosis.ToRestore && st.Case == ""
 }
 
+// bringsBack reports whether a step starts a process, or restores it in another way.
+func bringsBack(st diagnosis.Step) bool {
+	return st.Starts || st.StartsStopped || st.Purpose == diagnosis.ToRestore
+}
+
 // confirmsPlan reports whether a step shows that the whole plan worked, and not only an alternative or a recipe.
 func confirmsPlan(st diagnosis.Step) bool {
 	return st.Purpose == diagnosis.ToConfirm && st.Case == "" && st.Recipe == nil

@@ -1,0 +1,44 @@
+package plan
+
+import (
+	"slices"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/model/cluster"
+)
+
+// leaderRecipe has the step that precedes those which need a leader, if the plan does not restore one.
+const leaderRecipe = "recipe-restore-leader"
+
+// restoreLeaderFirst makes sure that, in a cluster without a leader, a step that restores one precedes any that needs
+// one.
+func (d *draft) restoreLeaderFirst() {
+	loss := d.Finding.Scope.History.LostQuorum()
+	at := firstInNeedOfLeader(d.Remediation)
+	if loss == nil || at < 0 || d.Past() {
+		return
+	}
+
+	values := map[string]string{"missing": listNames(cluster.Names(loss.Members))}
+	d.Remediation = slices.Insert(d.Remediation, at, d.recipeSteps(leaderRecipe, values)...)
+}
+
+// firstInNeedOfLeader returns where the first step that needs a leader begins, with its choice or its recipe. It
+// returns -1 if there is none, or an earlier step brings back a controller.
+func firstInNeedOfLeader(steps []diagnosis.Step) int {
+	for i, st := range steps {
+		restores := func(earlier diagnosis.Step) bool {
+			isOtherAlternative := earlier.Case != "" && earlier.Case != st.Case
+			return !isOtherAlternative && bringsBack(earlier)
+		}
+		if !st.NeedsLeader || slices.ContainsFunc(steps[:i], restores) {
+			continue
+		}
+
+		for i > 0 && (diagnosis.InSameChoice(steps[i-1].Case, steps[i].Case) || steps[i-1].SharesRecipeWith(steps[i])) {
+			i--
+		}
+		return i
+	}
+	return -1
+}
