@@ -440,6 +440,8 @@ diagnoses:
         command: '@restart ziti-controller'
         run-on: '{change.displaced}'
         warning: do not reset or initialize a member. Its data is intact.
+        impact: stop
+        member: '{.another}'
         if: {known: change.displaced, unknown: change.several}
       - repair: >-
           Restore the old addresses in `ctrl.listener` and `ctrl.options.advertiseAddress`, and restart each controller.
@@ -447,6 +449,8 @@ diagnoses:
         command: '@restart ziti-controller'
         run-on: '{change.displaced}'
         warning: do not reset or initialize a member. Its data is intact.
+        impact: stop
+        member: '{.another}'
         if: {known: change.several}
       - repair: >-
           Once there is a leader, move one controller at a time. Only a leader can store a new address and send it to

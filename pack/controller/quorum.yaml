@@ -313,7 +313,7 @@ diagnoses:
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
-        if: {unknown: [loss.merely-stopped, loss.one-sided, loss.candidates]}
+        if: {unknown: [loss.merely-stopped, loss.exited, loss.one-sided, loss.candidates]}
         for: [not not-parsed, any]
         risky: true
       - repair: To get a leader, rebuild the cluster from {node}.
@@ -334,6 +334,15 @@ diagnoses:
         run-on: '{loss.members}'
         if: {known: loss.all-stopped}
         for: resolved
+      - prevent: >-
+          Make the service or container restart after every exit (`Restart=always`), because a controller exits with
+          status 0 to load a snapshot.
+        run-on: '{loss.exited}'
+        if: {known: loss.exited}
+      - prevent: >-
+          To retire a voter, wait for a leader, run `ziti agent cluster remove <id>`, and only then stop the controller.
+        if: {known: loss.all-stopped}
+        for: not resolved
       - prevent: If they failed together, move them to separate hosts, power supplies or networks.
         if: {unknown: [loss.merely-stopped, loss.candidates, loss.too-few-voters]}
         for: resolved

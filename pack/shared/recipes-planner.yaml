@@ -101,6 +101,7 @@ recipes:
       - restore: >-
           Find out why the voters elect no leader, and repair that first. The cluster cannot be changed without one.
         if: {unknown: missing}
+      - check: Wait until `ziti agent cluster list` shows a leader.
 
   - id: recipe-leave-retired # replaces a plan that would start a removed member
     title: Keep a removed controller stopped

@@ -245,6 +245,9 @@ func (r *roster) reportLostQuorum(t *Trouble) {
 		if len(generic.Filter(down, isStopped)) >= need {
 			captures = append(captures, "merely-stopped", "yes")
 		}
+		if generic.Every(down[:need], func(st *Status) bool { return st.State == diagnosis.MemberExited }) {
+			missing["exited"] = down[:need]
+		}
 	} else {
 		missing["start-first"] = down
 	}

@@ -2,7 +2,6 @@ package judge
 
 import (
 	"cmp"
-	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,7 +61,7 @@ func (j *judge) concernsLeavingMember(m *event.Match) bool {
 		return j.History.IsLeaving(name, m.At) && j.History.IsLeaving(name, m.LastAt)
 	}
 	namesLeaving := func(ref rules.Reference) bool {
-		address := "tls:" + net.JoinHostPort(ref.Host, ref.Port)
+		address := "tls:" + ref.Host + ":" + ref.Port
 		return ref.Kind == string(inventory.Controller) && (isLeaving(ref.ID) || isLeaving(address))
 	}
 	return isLeaving(m.Node) || slices.ContainsFunc(j.Read(m)[0].References, namesLeaving)
