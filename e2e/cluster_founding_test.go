@@ -14,11 +14,11 @@ func TestCluster_SeparateBootstraps(t *testing.T) {
 	t.Parallel()
 	const joined = "two-bootstrapped-clusters-joined"
 	for _, x := range []struct{ name, want, says string }{
-		{"mismatch-rejected", "cluster-id-mismatch ongoing", "ctrl2 had more writes"},
+		{"mismatch-rejected", "cluster-id-mismatch ongoing", "keep ctrl2's data"},
 		{"mismatch-repaired", "cluster-id-mismatch over", ""},
-		{"joined-never-reset", joined + " ongoing", "ctrl1 had more writes"},
+		{"joined-never-reset", joined + " ongoing", "keep ctrl1's data, because it had more writes"},
 		{"joined-repaired", joined + " over", ""},
-		{"joined-three", joined + " ongoing", "To keep ctrl3's data, ctrl1 and ctrl2 must be reset."},
+		{"joined-three", joined + " ongoing", "do not show whose data to keep"},
 		{"joined-without-leader", joined + " ongoing", ""},
 	} {
 		r := diagnoseJSON(t, "", filepath.Join("testdata", "founding", x.name))

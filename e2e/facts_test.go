@@ -14,7 +14,8 @@ import (
 var factFixtures = []string{
 	"claims/host-times-out", "founding/joined-repaired", "frequent/identity-never-loads", "logs/clock-skew-v2.0.3",
 	"logs/data-rolled-back", "logs/database-locked-v2.0.3", "logs/leadership-transfer", "logs/two-bootstrapped-join",
-	"logs/upgrade-1.6-to-2.0", "networks/site-uplink-down", "raft/all-killed", "raft/loss-after-recovery",
+	"logs/upgrade-1.6-to-2.0", "membership/join-firewalled", "networks/site-uplink-down", "raft/all-killed",
+	"raft/loss-after-recovery",
 	"raft/moved-v2.1", "raft/not-listening", "raft/removed-running-v2.1", "raft/rest-killed",
 	"raft/slow-voter-then-stop", "raft/stalled-voter",
 }

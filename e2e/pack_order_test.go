@@ -126,8 +126,8 @@ func TestPackOrder_ThreeBootstrappedControllers(t *testing.T) {
 			t.Errorf("%s is not backed up", node)
 		}
 	}
-	checkText(t, stepsText(steps[:first]), `hostname of ctrl2.*To keep ctrl3.*transfer-leadership ctrl3`, "")
-	checkText(t, stepsText(steps[first:]), `Reset ctrl2 too`, `is not a voter`)
+	checkText(t, stepsText(steps[:first]), `hostname of ctrl2`, "")
+	checkText(t, stepsText(steps[first:]), `To keep ctrl3.*To keep ctrl1.*Reset ctrl2 too`, `is not a voter`)
 }
 
 // Only the log of the moved member, ctrl3, has the startup that shows the 1.x package.

@@ -24,9 +24,8 @@ func TestPack_SpecificRuleBeatsGeneralOne(t *testing.T) {
 	for want, log := range map[string]string{
 		"login-password-record-unreadable": login("could not decode salt"),
 		"enroll-token-refused":             login("could not verify token"),
-		"join-member-unreachable":          agent("cluster.join: (unable to retrieve peer advertise address)"),
+		"cluster-join-failed":              agent("cluster.join: (unable to retrieve peer advertise address)"),
 		"migration-source-empty":           agent("init.from.db: (source db has no default admin identity; it is empty)"),
-		"raft-cant-bootstrap":              agent("init.edge: (bootstrap only works on new clusters)"),
 		"router-side-no-controller-at-start": everyHalfMinute("info", "router/router.go", "working") +
 			`{"file":"github.com/openziti/ziti/router/router.go:760","level":"fatal",` +
 			`"msg":"unable to connect to any controllers before timeout","time":"2026-03-03T10:40:00.000Z"}` + "\n",

@@ -20,7 +20,6 @@ type separateClusters struct {
 	keep, reset      string
 	address          string // of the controller to reset
 	ending           ending
-	writes           string // what the procedure says about their writes
 }
 
 // ending is the state of the controller to reset at the end of the logs.
@@ -32,22 +31,17 @@ const (
 	blocksVote ending = "blocks vote"  // it is a member that denies the survivor its vote, and both have stopped
 )
 
-const (
-	joinWrites      = `14 writes .* on ctrl1, and 8 writes .* on ctrl2`
-	migrationWrites = `10 writes .* on prod1-ctrl, and 3 writes .*SyncSnapshotCommand.* on prod2-ctrl`
-)
-
 var separateClusterCases = []separateClusters{
-	{"two-bootstrapped-join", "", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", notMember, joinWrites},
-	{"two-bootstrapped-join", "v1.1.15", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", notMember, joinWrites},
-	{"two-bootstrapped-join", "v1.1.15", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
-	{"two-bootstrapped-join", "v1.6.20", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
-	{"two-bootstrapped-join", "v2.0.3", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member, joinWrites},
-	{"migrated-joins-cluster", "v1.6.8", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote, migrationWrites},
-	{"migrated-joins-cluster", "v2.0.3", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote, migrationWrites},
-	{"cluster-id-mismatch", "", "ctrl1", "ctrl2", "tls:127.0.3.2:6262", notMember, `writes .* on ctrl1, and .*writes .* on ctrl2`},
-	{"cluster-id-mismatch", "v1.6.8", "ctrl1", "ctrl2", "tls:127.0.3.2:6262", notMember, `writes .* on ctrl1, and .*writes .* on ctrl2`},
-	{"cluster-id-mismatch-v2.0.3", "v2.0.3", "oslo", "lima", "tls:127.125.89.2:6262", notMember, `writes .* on oslo, and .*writes .* on lima`},
+	{"two-bootstrapped-join", "", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", notMember},
+	{"two-bootstrapped-join", "v1.1.15", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", notMember},
+	{"two-bootstrapped-join", "v1.1.15", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member},
+	{"two-bootstrapped-join", "v1.6.20", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member},
+	{"two-bootstrapped-join", "v2.0.3", "ctrl1", "ctrl2", "tls:127.0.2.2:6262", member},
+	{"migrated-joins-cluster", "v1.6.8", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote},
+	{"migrated-joins-cluster", "v2.0.3", "prod1-ctrl", "prod2-ctrl", "tls:127.191.119.2:6262", blocksVote},
+	{"cluster-id-mismatch", "", "ctrl1", "ctrl2", "tls:127.0.3.2:6262", notMember},
+	{"cluster-id-mismatch", "v1.6.8", "ctrl1", "ctrl2", "tls:127.0.3.2:6262", notMember},
+	{"cluster-id-mismatch-v2.0.3", "v2.0.3", "oslo", "lima", "tls:127.125.89.2:6262", notMember},
 }
 
 // installedAs describes how an installation logs, and the commands that it needs. NODE stands for a controller's name.
@@ -86,6 +80,9 @@ func (c separateClusters) install(t *testing.T, in installedAs) string {
 			}
 			if c.ending == member && now[1] > "2026-11-22T19:32:32" {
 				break
+			}
+			if c.ending == blocksVote && strings.Contains(line, "SyncSnapshotCommand") { // or its data would be kept
+				continue
 			}
 			if c.version != "" {
 				line = version.ReplaceAllString(line, `"version":"`+c.version+`"`)
@@ -131,7 +128,7 @@ func (c separateClusters) procedure(in installedAs) []wantedStep {
 	step(true, c.reset, "", in.agent+" controller snapshot-db")
 	step(true, "", "compare their data", `^ziti edge login 127\.[\d.]+\.1:\S+ -i `+c.keep+
 		` && ziti edge login 127\.[\d.]+\.2:\S+ -i `+c.reset+` && zlog compare `+c.keep+" "+c.reset+"$")
-	step(true, "", c.writes, "^$")
+	step(true, "", "^Weigh the differences", "^$")
 	step(true, "", "^To keep "+c.keep+"'s data, continue", "^$")
 	step(true, "", "^To keep "+c.reset+"'s data, stop here", "^zlog rules show recipe-(restore-alone|fresh-data)")
 	step(c.ending == member, c.keep, "leads", in.agent+" cluster list")

@@ -60,9 +60,8 @@ func TestPlan_RenamesRaftSectionOnlyIfAMemberMayHaveOne(t *testing.T) {
 	standalone := func(version string) string {
 		return line("info", "starting ziti-controller", `"version":"`+version+`",`)
 	}
-	member := func(version string) string {
-		return standalone(version) + line("info", "entering leader state", `"file":"github.com/hashicorp/raft/raft.go",`)
-	}
+	leads := line("info", "entering leader state", `"file":"github.com/hashicorp/raft/raft.go",`)
+	member := func(version string) string { return standalone(version) + leads }
 	const bug = "bug: {issue: openziti/ziti#1, fixed: [1.6.9]}"
 
 	for _, c := range []struct {
@@ -70,7 +69,8 @@ func TestPlan_RenamesRaftSectionOnlyIfAMemberMayHaveOne(t *testing.T) {
 		want               bool
 	}{
 		{"old member", member("v1.1.15"), "program: controller, " + bug, true},
-		{"unknown version", "", "program: controller, " + bug, true},
+		{"member of unknown version", leads, "program: controller, " + bug, true},
+		{"no sign of a cluster", "", "program: controller, " + bug, false},
 		{"new member", member("v1.6.8"), "program: controller, " + bug, false},
 		{"standalone", standalone("v1.1.15"), "program: controller, " + bug, false},
 		{"router", "", "program: router, " + bug, false},

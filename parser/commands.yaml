@@ -5,8 +5,10 @@
 #   reads    the output is a log or a running process's, which another run does not supersede
 #   shows    the command only displays something, so its success says nothing about the network
 #   exact    its options say what it acts on, so only a run with the same options is the same command
+#   labels   its output does not say what was asked, so rules see the command's words in the field `command-line`
 #   same     rewrites the words of a command, so that two ways to do one thing count as the same command
 #   success  matches a line by which the command reports that it has done its job
+#   failure  matches a line by which it reports a failure, if that does not begin with "error:"
 - command: 'ziti (?:edge quickstart|(?:controller|router) run|run|tunnel|edge (?:tunnel|router run))\b|ziti-edge-tunnel run'
   reads: true
 - command: 'kubectl (?:.* )?(?:logs|exec)\b'
@@ -14,6 +16,12 @@
 - command: 'ziti (?:(?:edge|fabric) (?:list|show|inspect|policy-advisor|validate)|agent (?:cluster )?list|agent stack)\b'
   program: cli
   shows: true
+- command: 'ziti (?:(?:agent|ops|fabric) (?:cluster|raft) (?:add|join|remove|transfer|init|restore)|agent controller (?:init|snapshot-db))'
+  program: cli
+  labels: true
+  same: {'^(ziti agent \w+ init)(?: .*)?$': '$1'} # without the password
+  success: '^success(?:,|$)|^/\S+$'
+  failure: '^cluster add failed: |^timeout waiting for message reply'
 - command: 'ziti (?:(?:edge|fabric|pki|agent|create|ops) [a-z]|login\b)'
   program: cli
   same: {'^ziti (?:edge )?login\b.*': 'ziti edge login'}

@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/event"
 )
 
 // A Command is one run of a program from commands.yaml in a terminal session.
@@ -36,11 +37,13 @@ var commandsYAML []byte
 
 // commandKind is an entry of commands.yaml.
 type commandKind struct {
-	Command, Program, Success string
-	Reads, Shows, Exact       bool
-	Same                      map[string]string
+	Command, Program    string
+	Success, Failure    string
+	Reads, Shows, Exact bool
+	Labels              bool
+	Same                map[string]string
 
-	command, success *regexp.Regexp
+	command, success, failure *regexp.Regexp
 }
 
 var commandKinds = sync.OnceValue(func() (list []*commandKind) {
@@ -51,6 +54,9 @@ var commandKinds = sync.OnceValue(func() (list []*commandKind) {
 		k.command = regexp.MustCompile(`^(?:` + k.Command + `)`)
 		if k.Success != "" {
 			k.success = regexp.MustCompile(k.Success)
+		}
+		if k.Failure != "" {
+			k.failure = regexp.MustCompile(k.Failure)
 		}
 	}
 	return list
@@ -142,13 +148,21 @@ func (s *terminalSession) current(line int) *Command {
 	return &s.commands[len(s.commands)-1]
 }
 
+// label appends to the fields of a line the command that printed it, if that command's kind asks for it.
+func (s *terminalSession) label(fields []event.Field, line int) []event.Field {
+	if c := s.current(line); c != nil && s.kind.Labels && line > c.Line {
+		return append(fields, event.Field{Key: event.CommandField, Value: c.Name})
+	}
+	return fields
+}
+
 // addOutput notes a line that follows a command, and reports whether it says that the command succeeded.
 func (s *terminalSession) addOutput(p []byte, line int) bool {
 	c := s.current(line)
 	if s.open = false; c == nil || len(p) == 0 {
 		return false
 	}
-	c.End, c.Answered, c.Failed = line, true, c.Failed || commandError().Match(p)
+	c.End, c.Answered, c.Failed = line, true, c.Failed || s.kind.isError(p)
 	success := s.kind.success != nil && s.kind.success.Match(p)
 	c.Succeeded = (c.Succeeded || success) && !c.Failed
 	return success
@@ -156,7 +170,12 @@ func (s *terminalSession) addOutput(p []byte, line int) bool {
 
 // ends reports whether p is a command's last word, a success or an error, and so no part of the record before it.
 func (s *terminalSession) ends(p []byte, m *lineInfo) bool {
-	return m.success || s.owns(m.line) && commandError().Match(p)
+	return m.success || s.owns(m.line) && s.kind.isError(p)
+}
+
+// isError reports whether a line of a command's output says that it failed.
+func (k *commandKind) isError(p []byte) bool {
+	return commandError().Match(p) || k.failure != nil && k.failure.Match(p)
 }
 
 // name returns the words of a command line without its redirections and options, except for the namespace. A command

@@ -83,7 +83,7 @@ func (a *recordAssembler) addUnstructured(st *stream, p, ident []byte, wrapperTi
 		Clock:  at.clock,
 		Msg:    text,
 		Text:   text,
-		Fields: a.fields[:0],
+		Fields: a.session.label(a.fields[:0], m.line),
 		Marks:  m.marks,
 		Marked: m.marksComplete,
 		Loose:  true,

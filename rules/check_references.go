@@ -84,6 +84,9 @@ func (c *checker) checkReferences(dg *Diagnosis, st *Step, n *scope) {
 	}
 }
 
+// alwaysSupplied lists the placeholders that a summary can use without defining them.
+var alwaysSupplied = []string{"nodes", "count", "node", "member-losses", "voter-count", "reason"}
+
 // checkSummary checks that a variant defines every placeholder in its summary, since the reader could not guess a
 // missing value. Remedies are different: there the reader fills in unknown values.
 func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
@@ -93,8 +96,7 @@ func (c *checker) checkSummary(dg *Diagnosis, v *Variant, n *scope) {
 	}
 	for _, ref := range ReferencedNames(text) {
 		head, _, _ := strings.Cut(ref, ".")
-		isBuiltIn := slices.Contains([]string{"nodes", "count", "node", "member-losses", "voter-count"}, head)
-		if !isBuiltIn && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
+		if !slices.Contains(alwaysSupplied, head) && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
 			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, n.all()))
 		}
 	}

@@ -29,6 +29,9 @@ const minStandaloneTextLen = 18
 
 // matchNonRecordText matches text that is not a log record and returns the number of matches.
 func (m *Matcher) matchNonRecordText(e *event.Event) int {
+	if e.Command() != "" { // so it is nobody's notes
+		return m.matchRecord(e)
+	}
 	if !strings.Contains(e.Text, "\n") {
 		return m.matchTexts(e, 0)
 	}

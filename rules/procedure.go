@@ -85,7 +85,7 @@ func (s *Set) Procedure(r *Recipe, target Target) *Procedure {
 	in = in.WithToolFor(steps, version)
 	p.Setup = p.adapt(s, p.Setup, version, in)
 	all := slices.Concat(p.Setup, p.adapt(s, steps, version, in))
-	s.SeparateHostVariables(all)
+	s.separateRecipeVariables(all)
 	p.Setup, p.Steps = all[:len(p.Setup)], all[len(p.Setup):]
 	for i, st := range p.Steps {
 		if id, ok := strings.CutPrefix(st.Command, "zlog rules show "); ok && s.recipes[id] != nil {

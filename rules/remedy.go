@@ -156,6 +156,7 @@ func (s *RemediationStep) insert(r *Recipe, steps []diagnosis.Step, open *Guard)
 			st.Purpose, st.Risky = cmp.Or(s.Purpose, r.Purpose, st.Purpose), s.Risky
 			st.Summary, st.Risk, st.RecipeCase = s.Do, s.Warning, s.Case
 		}
+		st.Resumes = st.Resumes || s.Resumes
 		steps[i] = st.WithCase(s.Case)
 	}
 	return steps

@@ -34,6 +34,8 @@ type RemediationStep struct {
 	Causes []Cause  `yaml:"-" json:",omitempty"`     // the rule's own causes in For; see bindCauses
 	// Upgrades says which controllers it upgrades, so that it gets the warnings for their versions.
 	Upgrades diagnosis.Upgrade `yaml:"upgrades" json:",omitempty"`
+	// Resumes marks a step that repeats a failed operation. It also ends the plan of a finding that explains that.
+	Resumes bool `yaml:"resumes" json:",omitempty"`
 	// LastResort is what the default answer says in place of a step that only the full procedure should have.
 	LastResort string `yaml:"last-resort" json:",omitempty"`
 	// Translated is set if For comes from former keys; see keepsPlace.
@@ -87,6 +89,7 @@ func (s *RemediationStep) unfilled(open *Guard) diagnosis.Step {
 		StartsStopped: s.isFor(Stopped) && acts, Conditional: s.isConditional(),
 		Introduces: s.introducesRecipe(), ForInnerError: s.Recipe == InnerError,
 		Write: strings.TrimRight(s.Write, "\n"), Expect: s.Expect, AppliesRepair: s.appliesAnyRepair(),
+		Resumes:     s.Resumes,
 		Starts:      s.calls("@start", "@restart", "@enable"),
 		NeedsLeader: s.calls("@cluster add", "@cluster remove", "@cluster transfer-leadership"),
 		AddsMember:  s.calls("@cluster add"),

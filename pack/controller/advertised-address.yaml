@@ -12,7 +12,8 @@ signatures:
     severity: info
     program: controller
     when:
-      - {msg: {is: 'router connected, syncing ctrl addresses'}, addresses: {regex: '^[^, ]+$'}}
+      - msg: {is: 'router connected, syncing ctrl addresses'}
+        text: {regex: 'addresses"?[:=] ?"?\[[^, ]+\][", }]'} # a list of one
     capture:
       routerId: routerId
       only: {field: addresses, regex: '(\w+:[\w.:%\[\]-]+:\d+)'}
@@ -30,7 +31,8 @@ signatures:
     severity: info
     program: router
     when:
-      - {msg: {is: update ctrl endpoints message received}, endpoints: {regex: '^[^, ]+$'}}
+      - msg: {is: update ctrl endpoints message received}
+        text: {regex: 'endpoints"?[:=] ?"?\[[^, ]+\][", }]'} # a list of one
     capture:
       ctrlId: ctrlId
       only: {field: endpoints, regex: '(\w+:[\w.:%\[\]-]+:\d+)'}

@@ -520,7 +520,7 @@ diagnoses:
     when:
       - name: several voters have moved
         confidence: likely
-        headline: '{change.displaced} are not at the addresses that the cluster has for them'
+        headline: '{change.displaced} have left their stored addresses'
         summary: These voters are running, but cannot be reached at {change.stored}.
         steps:
           - {see: [fact:address-changed, fact:address-left], at: node, as: change, where: {several: "yes"}}

@@ -299,27 +299,19 @@ signatures:
     severity: error
     when:
       - {msg: failed to snapshot db}
+    finding: false
+    effect: operation-failed
+    capture:
+      action: {text: backup}
+      error: error
+      path: {shared: attempt-path}
+      needless: {shared: attempt-needless}
     meaning: >-
       The requested backup was not created. The controller process resolves the path, so it may differ from what your
       shell sees.
-    causes:
-      - cause: The path is missing, not writable by the controller or hidden by a private temporary directory.
-        confirmed-by: [permission denied, no such file or directory, read-only file system]
-      - id: no-space
-        cause: The disk is full.
-        if: {text: [no space left on device]}
-      - cause: Another snapshot was taken within the last minute.
-        if: {text: [at most once per minute]}
-    steps:
-      - repair: 'Make room for a copy of the database: move old logs and dated backups off its volume, or enlarge it.'
-        run-on: the controller's host
-        warning: keep the newest backup, and do not move or delete anything else in the data directory.
-        for: no-space
-      - repair: A minute or more after the last attempt, back up without a path, which writes next to the database.
-        command: '@controller snapshot-db'
-        expect: the backup's path. Copy the file from there, and make any backup job do the same.
-        run-on: the controller's host
-        for: any
+    remedy: >-
+      A minute or more after the last backup, run `ziti agent controller snapshot-db` without a path, which writes next
+      to the database.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -406,6 +398,8 @@ signatures:
     severity: warning
     when:
       - msg: {is: restoring from bolt db}
+    effect: operation-succeeded
+    capture: {action: {text: restore}}
     meaning: >-
       The file in `path` replaces the cluster's data, discarding all later changes. Every member restarts, so the
       cluster briefly has no leader.

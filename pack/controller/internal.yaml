@@ -164,8 +164,9 @@ signatures:
     program: controller
     operation: open or upgrade the database
     texts:
-      - snapshotting database to file # controller/storage/boltz/db.go
-    capture: [path]
+      - {text: snapshotting database to file, level: info} # controller/storage/boltz/db.go
+    effect: operation-succeeded
+    capture: {path: path, action: {text: backup}}
     meaning: >-
       The database was copied to `path` before an upgrade or repair, or on request. This is a problem only if repeated
       restarts each create a copy: see `older-program-on-newer-database`.

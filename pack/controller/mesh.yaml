@@ -112,6 +112,8 @@ signatures:
       - error: {regex: 'connection from peer .* already present'}
         hint: already present
       - msg: {prefix: duplicate peer connection}
+    capture:
+      duplicate: {field: error, regex: '^connection from peer (\S+) @'}
     harmless-note: >-
       This is expected when two controllers dial each other simultaneously after a restart, election or network
       recovery. One connection is kept.
@@ -196,8 +198,6 @@ signatures:
     severity: warning
     when:
       - {error: connection refused}
-      - msg: {regex: 'unable to dial tls:.*connection refused'}
-        hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - underlayType: {exists: true} # a router or an SDK redials
@@ -221,8 +221,8 @@ signatures:
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.3.2:6262: dial tcp 127.0.3.2:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.3.2:6262"},"term":3,"time":"2026-11-22T20:15:34.263Z"}'
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
         - '{"error":"Get \"https://idp.example.com/keys\": dial tcp 10.0.0.1:443: connect: connection refused","level":"error","msg":"request failed","time":"2026-11-22T19:35:05.123Z"}'
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
@@ -235,8 +235,6 @@ signatures:
     when:
       - error: {regex: 'error dialing peer .*(i/o timeout|deadline exceeded)'}
         hint: "error dialing peer "
-      - msg: {regex: 'unable to dial tls:.*(i/o timeout|deadline exceeded)'}
-        hint: "unable to dial tls:"
       - {error: timeout waiting for message, func: hashicorp/raft}
       - {error: timeout waiting for message, func: raft/mesh}
     effect: unreachable
@@ -261,12 +259,11 @@ signatures:
     samples:
       match:
         - '{"error":"error dialing peer tls:10.99.1.1:6262: context deadline exceeded","level":"error","msg":"failed to heartbeat to","time":"2026-11-22T19:33:06.328Z"}'
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: context deadline exceeded)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"error dialing peer tls:10.99.1.1:6262: dial tcp 10.99.1.1:6262: i/o timeout","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl1","Address":"tls:10.99.1.1:6262"},"term":3,"time":"2026-11-22T19:36:50.743Z"}'
         - '{"backoff time":10000000,"error":"timeout waiting for message reply: context deadline exceeded","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:36:45.855Z"}'
         - '{"address":"tls:10.99.2.1:6262","error":"timeout waiting for message reply: context deadline exceeded","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:199","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).Connect","level":"error","msg":"failed to send connect message to raft peer, closing channel","peerId":"ctrl1","time":"2026-11-22T19:51:29.888Z"}'
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: i/o timeout)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: context deadline exceeded)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"tls:127.0.1.1:1280","error":"read tcp 127.0.1.1:1280-\u003e127.0.0.1:56638: i/o timeout","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:56638","time":"2026-11-22T19:45:08.693Z"}'
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
 
@@ -306,8 +303,6 @@ signatures:
     when:
       - {error: no route to host}
       - {error: network is unreachable}
-      - msg: {regex: 'unable to dial tls:.*(no route to host|network is unreachable)'}
-        hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - underlayType: {exists: true} # a router or an SDK redials
@@ -327,11 +322,10 @@ signatures:
     remedy: Check the local route to the logged address with `ip route get`, then check the peer's host.
     samples:
       match:
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: network is unreachable)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"backoff time":160000000,"error":"error dialing peer tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: no route to host","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:37:08.137Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: network is unreachable","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: no route to host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: network is unreachable)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"Get \"https://idp.example.com/keys\": dial tcp 10.0.0.1:443: connect: no route to host","level":"error","msg":"request failed","time":"2026-11-22T19:35:05.123Z"}'
         - '{"address":"tls:10.99.2.2:6262","error":"error dialing peer tls:10.99.2.2:6262: dial tcp 10.99.2.2:6262: i/o timeout","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:51:36.073Z"}'
 
@@ -342,8 +336,6 @@ signatures:
     retried: {limit: 10m, subject: [address], success: [peer-connected]}
     when:
       - {error: no such host}
-      - msg: {regex: 'unable to dial tls:.*no such host'}
-        hint: "unable to dial tls:"
     unless:
       - func: {regex: 'ziti/(v2/)?(router|tunnel)[/.]|openziti/(zrok|sdk-golang)'}
       - underlayType: {exists: true} # a router or an SDK redials
@@ -368,8 +360,8 @@ signatures:
       match:
         - '{"backoff time":10000000,"error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:ctrl3.example.com:6262","time":"2026-11-22T19:38:00.334Z"}'
         - '{"address":"tls:ctrl3.example.com:6262","error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com on 10.0.0.2:53: no such host","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:23.390Z"}'
-        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
       no-match:
+        - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
         - '{"error":"Get \"https://idp.example.com/keys\": dial tcp: lookup idp.example.com: no such host","level":"error","msg":"request failed","time":"2026-11-22T19:35:05.123Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 

@@ -330,7 +330,7 @@ diagnoses:
         check: the error would mention a `/controller/` path.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     suppresses: [controller-panic, restart-loop, join-unreachable]
-    evidence: [spiffe-multiple-uris, panic-config, join-peer-unreachable, peer-conn-refused]
+    evidence: [spiffe-multiple-uris, panic-config, agent-op-failed, peer-conn-refused]
     resolved-by:
       - {see: fact:came-up, at: node}
     when:

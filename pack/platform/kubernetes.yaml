@@ -630,37 +630,6 @@ signatures:
     samples:
       match: ['{"level":"error","msg":"INFO: Ziti cluster join completed"}']
 
-  - id: cluster-add-command-failed
-    title: Controller did not join the cluster because `ziti agent cluster add` failed
-    category: deployment
-    severity: error
-    program: deployment
-    operation: initialize a controller
-    texts:
-      - cluster add failed # ziti/cmd/agentcli/agent_cluster_add.go
-    meaning: >-
-      The joining controller stays uninitialized and serves no clients. The Helm chart's `cluster-join` container runs
-      the command once per pod start and does not retry.
-    causes:
-      - cause: The address in the command, which is `cluster.endpoint` in the Helm chart, is wrong or unreachable.
-        check: read the error after `cluster add failed`.
-      - cause: The two controllers have certificates from different root CAs.
-        check: the error mentions `x509` or `bad certificate`.
-    steps:
-      - repair: >-
-          Correct the command's address if it is not the other controller's `advertiseAddress`, whose host must be in
-          that controller's SANs. Otherwise, pass both controllers' logs to zlog for the repair.
-        recipe: inner-error
-      - repair: Run the command again. In Kubernetes, restart the pod instead.
-        warning: do not initialize the joining controller; that would bootstrap a second cluster.
-        for: any
-      - confirm: Confirm that the controller has joined.
-        command: '@cluster list'
-        expect: one leader, and the new member connected.
-        run-on: the leader
-    samples:
-      match: ['{"level":"error","msg":"cluster add failed: error dialing peer tls:ctrl1.example:6262"}']
-
   - id: cluster-migration-failed
     title: Kubernetes Job failed, possibly the standalone-to-cluster migration
     category: deployment

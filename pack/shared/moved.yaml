@@ -32,6 +32,29 @@ moved:
   - {from: advisor-no-service-policy, to: policies-grant-no-access}
   - {from: advisor-service-without-router, to: policies-assign-no-common-router, texts: ['problem=service']}
   - {from: agent-op-failed, to: cli-join-node-not-empty, texts: ['error performing cluster']}
+  - {from: add-peer-failed, to: cluster-command-failed, texts: ['error: error removing existing node']}
+  - {from: mesh-dial-wrap, to: cluster-command-failed, texts: ['error: id not supplied', 'unable to add cluster member', 'cluster add failed']}
+  - {from: migration-source-missing, to: cluster-command-failed, texts: ['error: source db not found']}
+  - {from: raft-transfer-timeout, to: cluster-command-failed, texts: ['error: cluster node', 'error: error transferring leadership']}
+  - {from: add-peer-failed, to: cluster-join-failed, was: cause}
+  - {from: add-peer-failed, to: member-removal-failed, was: cause}
+  - {from: join-member-unreachable, to: cluster-join-failed, was: cause}
+  - {from: join-peer-unreachable, to: cluster-join-failed, was: cause}
+  - {from: join-target-not-member, to: cluster-join-failed, was: cause}
+  - {from: no-advertise-address, to: cluster-join-failed, was: cause}
+  - {from: unsupported-peer-address, to: cluster-join-failed, was: cause}
+  - {from: agent-op-failed, to: cluster-command-on-standalone, was: cause}
+  - {from: agent-op-failed, to: cluster-init-failed, was: cause}
+  - {from: agent-op-failed, to: cluster-init-incomplete, was: cause}
+  - {from: agent-op-failed, to: cluster-join-failed, was: cause}
+  - {from: agent-op-failed, to: database-restore-failed, was: cause}
+  - {from: agent-op-failed, to: leader-removed-itself, was: cause}
+  - {from: agent-op-failed, to: leadership-transfer-failed, was: cause}
+  - {from: agent-op-failed, to: member-removal-failed, was: cause}
+  - {from: cluster-command-failed, to: cluster-join-failed, was: cause}
+  - {from: db-snapshot-failed, to: database-backup-failed, was: cause}
+  - {from: join-unreachable, to: cluster-join-failed, was: cause, quotes: agent-op-failed}
+  - {from: raft-transfer-timeout, to: leadership-transfer-failed, was: cause, quotes: agent-op-failed}
   - {from: agent-op-failed, to: cli-not-clustered, texts: ['error performing init.edge']}
   - {from: alpn-no-handler, to: client-tls-handshake-failed, texts: ['not handler for requested protocols']}
   - {from: api-factory-fatal, to: router-inner-start-failed, texts: ['failed to create health checks api factory']}

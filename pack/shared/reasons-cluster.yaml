@@ -124,6 +124,7 @@ reasons:
     texts:
       - cluster has no leader
       - ClusterHasNoLeaderError
+      - no leader, unable to forward request # controller/raft/member.go, in 1.1
     meaning: >-
       Electing a leader requires a quorum of more than half of the voters. Until then, writes fail.
     causes:

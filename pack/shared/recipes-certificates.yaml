@@ -166,9 +166,6 @@ recipes:
     requires:
       - With Helm, cert-manager owns the certificates, so give this release the cluster's root as its issuer instead.
       - >-
-        If this controller bootstrapped its own cluster, confirm that the other cluster has the data to keep. Otherwise,
-        change the CA of that cluster's controllers instead.
-      - >-
         Confirm that `identity`, each `identity` under `web`, and `edge.enrollment.signingCert` name files in pki/root
         and pki/intermediate, as a package or image does. Otherwise, adapt the paths, and point all three to the new files.
       - >-
@@ -176,6 +173,11 @@ recipes:
         subjectAltName -in FILE` prints them.
       - Use the ziti CLI 1.2.1 or later.
     steps:
+      - do: If this controller bootstrapped its own cluster, first back up both clusters and compare their data.
+        command: zlog rules show recipe-compare-clusters
+        warning: >-
+          this procedure then ends with a reset. If this controller has the data to keep, stop here, and change the CA
+          of the other cluster's controllers instead.
       # pki/root also holds the key of that member's intermediate, which must stay behind.
       - do: Export the cluster's root CA, and move root-ca.tar to {node|the affected host}.
         command: |-
@@ -234,8 +236,8 @@ recipes:
         do: Reset it and add it.
         command: zlog rules show recipe-fresh-data
         warning: >-
-          anything that exists only on this controller will be lost. Never add it with its own data; Raft cannot merge
-          two histories.
+          anything that exists only on this controller will be lost, so repeat its changes afterward. Never add it with
+          its own data; Raft cannot merge two histories.
       - case: otherwise
         do: Start the controller.
         command: '@start ziti-controller'

@@ -1,5 +1,6 @@
 # The steps that precede and follow the reset when two separately bootstrapped clusters are to become one. `keep` is the
 # controller whose data survives, `node` the one that is reset first, and `rest` any others that must be reset.
+# internal/model/cluster/keep.go decides which is which.
 version: 1
 
 recipes:
@@ -43,25 +44,21 @@ recipes:
         if: {known: rest}
       - do: Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their data.
         command: |-
-          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} -i {keep} &&
-          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} -i {node} &&
+          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port|the management API port of the first controller} -i {keep} &&
+          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port|the management API port of the second controller} -i {node} &&
           zlog compare {keep} {node}
-        expect: what only each controller has, except changed passwords. Do not continue after an error.
+        expect: what only each controller has, except what it lists as not compared. Do not continue after an error.
         if: {known: node.id}
       - do: Log in to the management APIs of {keep|the first controller} and {node|the other controller}, and compare their data.
         command: |-
-          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{port|the management API port} -i first &&
-          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{port|the management API port} -i second &&
+          ziti edge login {first-host,keep.address.host|the hostname of the first controller}:{first-port|the management API port of the first controller} -i first &&
+          ziti edge login {second-host,node.address.host|the hostname of the second controller}:{second-port|the management API port of the second controller} -i second &&
           zlog compare first second
-        expect: what only each controller has, except changed passwords. Do not continue after an error.
+        expect: what only each controller has, except what it lists as not compared. Do not continue after an error.
         if: {unknown: node.id}
       - do: Repeat the comparison, with the hostname of {rest} and a new name in the second login.
         if: {known: rest}
-      - do: >-
-          Weigh the differences. From before any join, the logs show {kept-writes|an unknown number of writes} on
-          {keep|the first controller}, and {lost-writes|an unknown number} on {node|the other controller}. One write can import a
-          whole database.
-        if: {known: [kept-writes, lost-writes]}
+      - do: Weigh the differences. The data to keep has the routers, identities and services that are in use.
       - recipe: recipe-choose-data
         with: {keep: '{keep}', node: '{node}', joined: '{joined}'}
         if: {known: [joined, refused]}
@@ -85,7 +82,9 @@ recipes:
       - case: to keep {node|the second controller}'s data
         do: Stop here, and restore its backup on {node|that controller}. Then reset and add the other controllers.
         command: zlog rules show recipe-restore-alone
-        warning: anything that exists only on the other controllers will be lost.
+        warning: >-
+          anything that exists only on the other controllers will be lost. Repeat their changes afterward, or revoked
+          access will return.
         if: {known: joined}
       - case: to keep {keep|the first controller}'s data
         do: >-
@@ -97,10 +96,84 @@ recipes:
           Stop here, and reset {keep|the first controller} instead. If its cluster has other members, stop them first,
           and reset each in turn.
         command: zlog rules show recipe-fresh-data
-        warning: anything that exists only in that cluster will be lost.
+        warning: >-
+          anything that exists only in that cluster will be lost. Repeat its changes afterward, or revoked access will
+          return.
         if: {unknown: joined}
         impact: reset
         member: '{keep}'
+
+  - id: recipe-choose-joiner-data
+    title: Choose which of two joined clusters to keep, if the joining controller has the network's data
+    purpose: repair
+    steps:
+      - case: to keep {keep|the joining controller}'s data
+        do: Continue with the next step.
+      - case: to keep {node|the leader}'s data
+        do: Stop here, and reset {keep|the joining controller} instead.
+        command: zlog rules show recipe-rejoin-node
+        warning: >-
+          anything that exists only on {keep|that controller} will be lost. Repeat its changes afterward, or revoked
+          access will return.
+        impact: reset
+        member: '{keep}'
+
+  # After a join, neither configuration can be trusted to elect the controller that joined, so its data is restored.
+  - id: recipe-keep-joiner-data
+    title: Rebuild a cluster from the data of a controller that joined it
+    purpose: repair
+    steps:
+      - recipe: recipe-restore-alone
+        with: {node: '{keep|the controller that joined}'}
+      - recipe: recipe-fresh-data
+        with: {node: '{node|the other controller}', other: '{keep|the controller that joined}', compared: 'yes'}
+        if: {unknown: node.other-voters}
+      - recipe: recipe-fresh-data
+        with: {node: each of the other controllers, other: '{keep|the controller that joined}', compared: 'yes'}
+        if: {known: node.other-voters}
+
+  - id: recipe-choose-either-data
+    title: Choose which of two clusters to keep, if the logs favor neither
+    purpose: repair
+    steps:
+      - case: to keep {first|the first controller}'s data
+        do: Reset {second|the second controller}, and add it back to the cluster.
+        command: zlog rules show recipe-rejoin-node
+        warning: >-
+          anything that exists only on {second|that controller} will be lost. Repeat its changes afterward, or revoked
+          access will return. Do not initialize it after the reset.
+        if: {known: joined}
+        impact: reset
+        member: '{second}'
+      - case: to keep {second|the second controller}'s data
+        do: Restore its backup on {second|that controller}. Then reset and add the other controllers.
+        command: zlog rules show recipe-restore-alone
+        warning: >-
+          anything that exists only on the other controllers will be lost. Repeat their changes afterward, or revoked
+          access will return.
+        if: {known: joined}
+      - case: to keep {first|the first controller}'s data
+        do: >-
+          Reset {second|the second controller}. Then add it to {first|the first controller}'s cluster. If the
+          cluster that you discard has other members, stop them first, and reset each in turn.
+        command: zlog rules show recipe-fresh-data
+        warning: >-
+          anything that exists only on {second|the second controller} will be lost. Repeat its changes afterward, or
+          revoked access will return. Do not initialize it after the reset.
+        if: {unknown: joined}
+        impact: reset
+        member: '{second}'
+      - case: to keep {second|the second controller}'s data
+        do: >-
+          Reset {first|the first controller}. Then add it to {second|the second controller}'s cluster. If the
+          cluster that you discard has other members, stop them first, and reset each in turn.
+        command: zlog rules show recipe-fresh-data
+        warning: >-
+          anything that exists only on {first|the first controller} will be lost. Repeat its changes afterward, or
+          revoked access will return. Do not initialize it after the reset.
+        if: {unknown: joined}
+        impact: reset
+        member: '{first}'
 
   - id: recipe-confirm-repair
     title: Confirm a repair from the new logs

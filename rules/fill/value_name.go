@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"zlog/internal/base/textutil"
+	"zlog/internal/data/diagnosis"
 )
 
 // captureNouns has the reader's word for the captures of facts that are named after their place in a dial.
@@ -27,6 +28,7 @@ var joinedID = textutil.LazyRegexp(`([a-z]{4})id$`)
 
 // BlankFor returns what a read-only command shows in place of a variable: <service-id> for MY_SERVICEID.
 func BlankFor(variable string) string {
+	variable, _, _ = strings.Cut(variable, diagnosis.HostMarker) // the step says on which host it runs
 	name := strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(variable, "MY_"), "_", "-"))
 	if strings.HasSuffix(name, "-datadir") {
 		name = "datadir"

@@ -43,6 +43,7 @@ type Step struct {
 	NeedsLeader   bool   `json:"-"` // its command changes the members or the leader of a cluster
 	AddsMember    bool   `json:"-"` // its command adds a controller to a cluster
 	AppliesRepair bool   `json:"-"` // it only starts or restarts a process, as any repair requires
+	Resumes       bool   `json:"-"` // it repeats an operation that had failed, or confirms that
 	ForInnerError bool   `json:"-"` // it holds the place of the steps for the error that a line wraps
 	Introduces    bool   `json:"-"` // it has the instruction and the warning for a recipe that follows
 	Conditional   bool   `json:"-"` // Do opens with a condition that the reader must test

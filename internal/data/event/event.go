@@ -98,6 +98,17 @@ const WarningLevelMarkID = -1
 // Field is a key and value of an event. Strings are unquoted; numbers, objects and arrays keep their JSON text.
 type Field struct{ Key, Value string }
 
+// CommandField is the key of the field that has, in a terminal session, the command that printed a line.
+const CommandField = "command-line"
+
+// Command returns the value of CommandField, or "". The parser adds that field last.
+func (e *Event) Command() string {
+	if n := len(e.Fields); n > 0 && e.Fields[n-1].Key == CommandField {
+		return e.Fields[n-1].Value
+	}
+	return ""
+}
+
 // Field returns the value of the named field and reports whether the event has it. The names msg, level, func, file,
 // program and text refer to the corresponding members of Event. A key may contain dots ("fields.time"). If no such key
 // exists, the part after the first dot selects a member of a JSON object or array ("peer.ID", "peers.0.id").

@@ -10,6 +10,7 @@ package cluster
 import (
 	"maps"
 	"slices"
+	"sync"
 
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/capture"
@@ -31,7 +32,8 @@ type Raft struct {
 	parts           []*Raft  // set if it combines several clusters, in which case roster is empty
 	commandNames    []string // command type names, indexed by intake.Entry.Kind
 	members         map[*nodes.Node]*memberState
-	resolvedOutages map[*Outage]bool // cache for outageResolved
+	resolvedOutages map[*Outage]bool     // cache for outageResolved
+	controllers     func() []*nodes.Node // findControllers, computed once
 }
 
 // memberState is what Raft's lines show about one node.
@@ -75,6 +77,7 @@ func newRaft(set *nodes.Set, commandNames []string) *Raft {
 		set: set, commandNames: commandNames,
 		members: map[*nodes.Node]*memberState{}, resolvedOutages: map[*Outage]bool{},
 	}
+	raft.controllers = sync.OnceValue(raft.findControllers)
 	for _, m := range set.Significant {
 		if raftlog.ShowsPeerContact(m) {
 			raft.PeerContacts = append(raft.PeerContacts, m)
@@ -98,6 +101,7 @@ func (raft *Raft) AddFacts() {
 	raft.addSameIDFacts()
 	raft.addReplacementFacts()
 	raft.addEmptyJoinFacts()
+	raft.addOperationFacts()
 	raft.addHistoryConflictFacts()
 	raft.addApplyDisagreementFacts()
 }

@@ -19,6 +19,11 @@ type Membership struct {
 	Match   *event.Match
 }
 
+// has reports whether the configuration lists n.
+func (m Membership) has(n *nodes.Node) bool {
+	return slices.ContainsFunc(m.Servers, func(sv raftlog.Server) bool { return isServer(n, sv) })
+}
+
 // collectMemberships collects every configuration that Raft logged. The lists that controllers store fill in if there
 // is none, and for each process that started without Raft's lines, as after an upgrade to 2.1.
 func (raft *Raft) collectMemberships() {

@@ -2,9 +2,9 @@ package cluster
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/base/generic"
@@ -30,7 +30,7 @@ var properties = fill.Table[repairTarget]{
 		{Name: "id", Says: "Its Raft ID",
 			Value: func(t repairTarget) string { return t.node.ID }},
 		{Name: "address", Says: "Its Raft address",
-			Value: func(t repairTarget) string { return t.node.Address }},
+			Value: repairTarget.address},
 		{Name: "datadir", Says: "Its data directory",
 			Value: func(t repairTarget) string { return dataDir(t.node) }},
 		{Name: "stopped", Says: "Its name, if it has stopped",
@@ -53,7 +53,9 @@ var properties = fill.Table[repairTarget]{
 			Says: "The controllers that it has met and that still have data of their own, if there are at least " +
 				"two",
 			Value: func(t repairTarget) string { return listIfSeveral(t.raft.ForeignTo(t.given)) }},
-		{Name: "writes", Says: "A summary of the Raft entries that it applied",
+		{Name: "other-cluster", Says: "Another controller that is in a cluster, so that it must not be initialized",
+			Value: repairTarget.clusteredPeer},
+		{Name: "writes", Says: "How many Raft entries it applied",
 			Value: func(t repairTarget) string { return t.raft.WritesBefore(t.given, time.Time{}) }},
 	},
 }
@@ -65,6 +67,21 @@ func Properties() fill.Reference { return properties.Reference() }
 // logs. It returns "" if the logs do not show it, or it does not apply.
 func (raft *Raft) Property(controller, property string) string {
 	return properties.Values(repairTarget{raft, controller, raft.set.Controller(controller)}, nil)(property)
+}
+
+// address is known for a controller without a log too, if that is how it was given.
+func (t repairTarget) address() string {
+	return cmp.Or(t.node.Address, valueIf(strings.Contains(t.given, ":"), t.given))
+}
+
+func (t repairTarget) clusteredPeer() string {
+	for _, mb := range t.raft.roster.members {
+		isWaiting := mb.node != nil && IsWaitingToJoin(mb.node)
+		if mb.node != t.node && mb.tookPart && !isWaiting {
+			return mb.name
+		}
+	}
+	return ""
 }
 
 func (t repairTarget) listedID() string {
@@ -133,10 +150,7 @@ func endsAsCandidate(n *nodes.Node) bool {
 // JoinedAt returns when a Raft configuration first listed all of the given controllers, or the zero time.
 func (raft *Raft) JoinedAt(controllers []string) time.Time {
 	for _, m := range raft.Memberships {
-		absent := func(name string) bool {
-			n := raft.set.Controller(name)
-			return !slices.ContainsFunc(m.Servers, func(sv raftlog.Server) bool { return isServer(n, sv) })
-		}
+		absent := func(name string) bool { return !m.has(raft.set.Controller(name)) }
 		if len(m.Servers) > 1 && !slices.ContainsFunc(controllers, absent) {
 			return m.At
 		}
@@ -190,48 +204,14 @@ func dataDir(n *nodes.Node) string {
 	return ""
 }
 
-// importCommand is the type of the Raft entry that replaces the whole database, in a migration or a restore.
-const importCommand = "SyncSnapshotCommand"
-
-// HasImported reports whether a controller applied such an entry.
-func (raft *Raft) HasImported(controller string) bool {
-	for _, a := range raft.set.Controller(controller).Applied() {
-		if raft.commandNames[a.Kind] == importCommand {
-			return true
-		}
-	}
-	return false
-}
-
-// maxWriteTypes is how many command types a summary of writes names.
-const maxWriteTypes = 4
-
-// WritesBefore summarizes the Raft entries that a controller applied before a time, or all of them for the zero time:
-// "3 writes (2 CreateEntityCommand[Identity] and 1 SyncSnapshotCommand)". It returns "" if its log shows none.
+// WritesBefore counts the Raft entries that a controller applied before a time, or all of them for the zero time, as in
+// "3 writes". It returns "" if its log shows none.
 func (raft *Raft) WritesBefore(controller string, until time.Time) string {
-	n := raft.set.Controller(controller)
 	seen := map[uint64]bool{}
-	counts := map[string]int{}
-	for when, a := range n.Applied() {
-		isNewWrite := a.Kind != 0 && !seen[a.Index]
-		if isNewWrite && (until.IsZero() || when.Before(until)) {
+	for when, a := range raft.set.Controller(controller).Applied() {
+		if a.Kind != 0 && (until.IsZero() || when.Before(until)) {
 			seen[a.Index] = true
-			counts[raft.commandNames[a.Kind]]++
 		}
 	}
-	if len(seen) == 0 {
-		return ""
-	}
-	types := textutil.SortedKeys(counts)
-	slices.SortStableFunc(types, func(a, b string) int { return counts[b] - counts[a] })
-	var parts []string
-	others := len(seen)
-	for _, name := range types[:min(len(types), maxWriteTypes)] {
-		parts = append(parts, fmt.Sprintf("%d %s", counts[name], name))
-		others -= counts[name]
-	}
-	if others > 0 {
-		parts = append(parts, textutil.Count(others, "other", "others"))
-	}
-	return fmt.Sprintf("%s (%s)", textutil.Count(len(seen), "write", "writes"), textutil.And(parts))
+	return valueIf(len(seen) > 0, textutil.Count(len(seen), "write", "writes"))
 }

@@ -186,11 +186,14 @@ func (st *quorumState) describeDataCopies(members []string) string {
 		if n == nil {
 			continue
 		}
+		// To keep the data of another cluster, all members of this one are reset, so their copies do not count.
+		copiesSurvive := len(st.raft.ForeignTo(n.Name)) == 0
+
 		var have []string
 		for _, v := range st.voters {
 			o := st.raft.set.Node(v.name)
 			isRunningPeer := o != nil && o != n && v.state == voterUp
-			if isRunningPeer && hasAllEntriesOf(o, n) {
+			if copiesSurvive && isRunningPeer && !st.raft.haveSeparateHistories(o, n) && hasAllEntriesOf(o, n) {
 				have = append(have, v.name)
 			}
 		}

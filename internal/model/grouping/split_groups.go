@@ -1,6 +1,7 @@
 package grouping
 
 import (
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -28,14 +29,15 @@ func (g *logGroup) splitByCluster() []*logGroup {
 }
 
 // joinByRejection merges, in s, the log of a controller that rejected a peer from another cluster with the logs of that
-// cluster, since the two did interact.
+// cluster, since the two did interact. A failed add counts too, if the two logs were collected together.
 func (g *logGroup) joinByRejection(s unionFind) {
 	for i, l := range g.logs {
-		if len(l.rejected) == 0 {
+		if len(l.rejected) == 0 && len(l.attempted) == 0 {
 			continue
 		}
 		for k, o := range g.logs {
-			if textutil.Intersect(l.rejected, o.clusters) {
+			triedToAdd := textutil.Intersect(l.attempted, o.addresses) && path.Dir(l.dir) == path.Dir(o.dir)
+			if triedToAdd || textutil.Intersect(l.rejected, o.clusters) {
 				s.union(i, k)
 			}
 		}

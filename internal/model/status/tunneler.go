@@ -33,7 +33,7 @@ func (t Tunneler) stateIn(hist *history.History, since time.Time) State {
 	if n == nil || n.Kind() != diagnosis.Tunneler || n.LastLifetime() == nil {
 		return State{}
 	}
-	if exit := (Process{t.Node}).stateIn(hist, since); exit.Condition == Failing {
+	if exit := Process(t).stateIn(hist, since); exit.Condition == Failing {
 		return exit
 	}
 

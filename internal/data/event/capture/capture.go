@@ -121,3 +121,21 @@ const (
 	ServiceIDField    = "serviceId"
 	TerminatorIDField = "terminatorId"
 )
+
+// The captures about an operator's commands, which pack/controller/attempts.yaml describes.
+const (
+	Action       = "action"
+	Direct       = "direct"
+	Forwarding   = "forwarding"
+	Misaddressed = "misaddressed"
+	Needless     = "needless"
+	NeedsLeader  = "needs-leader"
+	Newcomer     = "newcomer"
+	NoCluster    = "no-cluster"
+	Outcome      = "outcome"
+	Pasted       = "pasted"
+	Pending      = "pending"
+	Standalone   = "standalone"
+	Uncommitted  = "uncommitted"
+	Via          = "via"
+)

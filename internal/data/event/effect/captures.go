@@ -50,6 +50,9 @@ var (
 	DialWhy  = Capture{Name: "why", Words: []Vocabulary{open(reasons)}}
 )
 
+// Action is what an operator's command asked of a cluster.
+var Action = OneOf(capture.Action, "init add join promote demote remove transfer restore backup unknown")
+
 // captures lists what each effect accepts besides the common captures. An effect that is absent accepts only those.
 var captures = map[Effect][]Capture{
 	AddressesListed: AnyValue("addresses index"),
@@ -69,12 +72,17 @@ var captures = map[Effect][]Capture{
 	MembersChanged:  AnyValue("command"),
 	ModelLoaded:     AnyValue("index"),
 	Named:           AnyValue("id"),
-	ReadOnly:        AnyValue("local version"),
-	RefusedCluster:  AnyValue("ours theirs"),
-	Replicating:     AnyValue("suffrage"),
-	RouterDeleted:   AnyValue("routerId"),
-	RouterStarting:  AnyValue("release"),
-	Started:         AnyValue("id version"),
+	OperationFailed: slices.Concat([]Capture{Action}, AnyValue("operation path via"),
+		flags("direct forwarding misaddressed needless needs-leader no-cluster"),
+		flags("pasted pending standalone uncommitted")),
+	OperationRequested: {Action},
+	OperationSucceeded: slices.Concat([]Capture{Action}, AnyValue("path"), flags("pasted")),
+	ReadOnly:           AnyValue("local version"),
+	RefusedCluster:     AnyValue("ours theirs"),
+	Replicating:        AnyValue("suffrage"),
+	RouterDeleted:      AnyValue("routerId"),
+	RouterStarting:     AnyValue("release"),
+	Started:            AnyValue("id version"),
 	Unreachable: append(AnyValue("caller error-name suffrage"),
 		Capture{Name: "why", Words: []Vocabulary{open("awaited certificate name refused silent timeout")}}),
 
@@ -123,6 +131,15 @@ func AnyValue(names string) []Capture {
 // OneOf returns a capture that accepts exactly one of the space-separated words.
 func OneOf(name, words string) Capture {
 	return Capture{Name: name, Words: []Vocabulary{closed(words)}}
+}
+
+// flags returns a capture that is "yes" or empty for each of the space-separated names.
+func flags(names string) []Capture {
+	var list []Capture
+	for name := range strings.FieldsSeq(names) {
+		list = append(list, OneOf(name, "yes"))
+	}
+	return list
 }
 
 func closed(words string) Vocabulary { return Vocabulary{Words: strings.Fields(words)} }

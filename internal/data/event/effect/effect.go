@@ -70,6 +70,13 @@ const (
 	WriteFailed      Effect = "write-failed"
 )
 
+// The effects of the lines about an operator's commands, which pack/controller/attempts.yaml describes.
+const (
+	OperationFailed    Effect = "operation-failed"
+	OperationRequested Effect = "operation-requested"
+	OperationSucceeded Effect = "operation-succeeded"
+)
+
 // The effects of the lines that dial tracing reads.
 const (
 	Dial       Effect = "dial"        // how far a dial got, and its outcome

@@ -143,6 +143,17 @@ var (
 		"A controller bootstrapped a cluster and stayed alone, while the other logs are from another cluster",
 		values("others"))
 
+	OperationFailed = declare("operation-failed", "A cluster command failed, once or several times for one subject",
+		[]effect.Capture{effect.Action}, oneOf("outcome", "open succeeded abandoned needless unknown"),
+		values("error attempts subject id address corrected path ran-on dialer target dialed leader"),
+		values("waiting waiting-address live-cluster separate-from"),
+		oneOf("adding", "yes"), oneOf("promotion", "yes"), oneOf("newcomer", "yes"),
+		oneOf("uninitialized", "yes"), oneOf("no-cluster", "yes"),
+		oneOf("pasted", "yes"), oneOf("standalone", "yes"), oneOf("needs-leader", "yes"), oneOf("unanswered", "yes"))
+
+	OperationSucceeded = declare("operation-succeeded", "The goal of a cluster command was reached",
+		[]effect.Capture{effect.Action}, values("subject"))
+
 	TookPart = declare("took-part", "A node was in a cluster at some time",
 		oneOf("how", "led followed replicated applied"))
 

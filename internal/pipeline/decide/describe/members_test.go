@@ -12,6 +12,8 @@ import (
 	"zlog/internal/model/cluster"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/logtest"
+	"zlog/rules"
+	"zlog/rules/solve"
 )
 
 // ledByC1 returns the log in which c1 leads so many voters.
@@ -109,14 +111,16 @@ func TestDescribeSides(t *testing.T) {
 		return fmt.Sprintf("started@%s 0 id=%[1]s; founded@%[1]s 1; applied@%[1]s 2 index=%d type=Create; peer-connected@%[1]s 5 peer=c1;", name, index)
 	}
 	told := func(log string, options ...option) string {
-		return mentioned(describeSides(linked("failed 5", append(options, withHistory(side("c1", 10)+log))...), "c1"))
+		c := linked("failed 5", append(options, withHistory(side("c1", 10)+log))...)
+		c.Rule, c.Best = &rules.Diagnosis{Sides: []string{"c1"}}, &solve.Solution{}
+		return describeSides(c)
 	}
 	check(t, []row{
-		{"the longer history comes first", told(side("c2", 40)), "c2 40 10 c1"},
-		{"equal ones decide nothing", told(side("c2", 10)), ""},
-		{"nor does an imported database", told(side("c2", 40) + "applied@c2 3 index=41 type=SyncSnapshotCommand"), ""},
-		{"several controllers must be reset", told(side("c2", 10) + side("c3", 10)), "c1 c2 c3"},
-		{"a side that has lost its leader since", told(side("c2", 10) + "became-candidate@c2 9 20 1"), "c2 19:09"},
+		{"the other side is unused", told(side("c2", 40)), "The steps keep c2's data, because c1 was new and nearly empty."},
+		{"neither was used", told(side("c2", 10)), "The logs do not show whose data to keep."},
+		{"an imported database", told(side("c2", 3) + "applied@c2 3 index=4 type=SyncSnapshotCommand"), "The steps keep c2's data, because it imported a database."},
+		{"several controllers must be reset", mentioned(told(side("c2", 40) + side("c3", 10))), "c2 c1 c3 c1 c3"},
+		{"a side that has lost its leader since", mentioned(told(side("c2", 10) + "became-candidate@c2 9 20 1")), "c2 19:09"},
 		{"nothing is left to decide", told(side("c2", 40), resolved), ""},
 	})
 }

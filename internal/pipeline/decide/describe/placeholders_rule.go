@@ -48,6 +48,16 @@ var rulePlaceholders = fill.Table[*finding.Linked]{
 			Value: memberLosses},
 		{Name: "voter-count", Says: "For a cluster: \"2 of 4 voters are missing, and quorum requires 3.\"",
 			Value: voterCount},
+		{Name: "reason", Says: "For a failed operation: its error in a few words",
+			Value: unlessBound("reason", summarizeAttemptError)},
+		{Name: "kept", Says: "Of the rule's `sides`, the controller whose data to keep, if the logs decide that",
+			Value: unlessBound("kept", func(c *finding.Linked) string { return c.Choice().Keep })},
+		{Name: "kept-first", Says: "That controller, if it is the first of the `sides`",
+			Value: keptSide(true)},
+		{Name: "kept-other", Says: "That controller, if it is not",
+			Value: keptSide(false)},
+		{Name: "discarded", Says: "The first controller to reset in order to keep that data",
+			Value: unlessBound("discarded", firstDiscarded)},
 	},
 }
 

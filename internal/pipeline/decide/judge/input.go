@@ -5,6 +5,7 @@ import (
 
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
 	"zlog/internal/model/health"
 	"zlog/internal/pipeline/decide/finding"
 )
@@ -23,7 +24,7 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	conclusive := slices.ContainsFunc(lines, func(m *event.Match) bool { return !j.Rules.CanBeHarmless(m.Signature) })
 	// A critical finding combines messages in a way that no restart does, even if each one is harmless alone.
 	mayBeHarmless := c.Severity != diagnosis.Critical && brief && !conclusive
-	if c.IsProblem() && mayBeHarmless {
+	if c.IsProblem() && mayBeHarmless && !slices.ContainsFunc(c.Lines, isAboutCommand) {
 		c.Confidence = diagnosis.Possible
 		c.Unconfirmed = true
 	}
@@ -31,6 +32,13 @@ func (j *judge) limitToInput(c *finding.Judged) {
 	if seenOnce || brief && c.Confidence == diagnosis.Possible {
 		c.Doubt()
 	}
+}
+
+// isAboutCommand reports whether a line is about an operator's command. Nothing retries one, so its failure is never
+// temporary.
+func isAboutCommand(m *event.Match) bool {
+	return m.Effect == effect.OperationFailed || m.Effect == effect.OperationRequested ||
+		m.Effect == effect.OperationSucceeded
 }
 
 // judgeDoubt removes from the doubt c the lines that the excerpt shows to be over, or that belong to a resolved finding
@@ -44,7 +52,9 @@ func (j *judge) judgeDoubt(c *finding.Judged, found []*finding.Judged) bool {
 	c.Lines = slices.DeleteFunc(c.Lines, func(m *event.Match) bool {
 		_, end := j.Span(m.Node)
 		isPast := !m.At.IsZero() && (end.Sub(m.LastAt) >= event.Related || m.LastAt.Before(j.Since))
-		return isPast || slices.ContainsFunc(found, func(f *finding.Judged) bool { return isResolvedWith(m, f) })
+		return isPast || slices.ContainsFunc(found, func(f *finding.Judged) bool {
+			return isResolvedWith(m, f) || isAttemptOf(m, f)
+		})
 	})
 	markUndecided(c)
 	return len(c.Lines) > 0
@@ -76,4 +86,10 @@ func isResolvedWith(m *event.Match, c *finding.Judged) bool {
 		slices.ContainsFunc(c.AllLines(), func(l *event.Match) bool {
 			return l.Signature == m.Signature && l.Node == m.Node
 		})
+}
+
+// isAttemptOf reports whether m is a line of the operation that c reports, which says what became of it.
+func isAttemptOf(m *event.Match, c *finding.Judged) bool {
+	return c.Attempt() != nil &&
+		slices.ContainsFunc(c.Lines, func(l *event.Match) bool { return l.Position() == m.Position() })
 }

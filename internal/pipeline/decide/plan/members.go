@@ -13,8 +13,12 @@ import (
 func (d *draft) fitMembers() {
 	c, h := d.Finding, d.Finding.Scope.History
 	d.wasReset[c] = dropCompletedSteps(&d.Diagnosis, h, d.wasReset[c.Origin]) // causes precede their consequences
-	dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
-	warnOfQuorumRisk(&d.Diagnosis, h)
+
+	// Of two clusters, the one to reset may well be working.
+	if len(c.Choice().Sides) < 2 {
+		dropStepsAgainstHealthyMembers(&d.Diagnosis, h.Now(), len(h.UnmatchedLogs()) > 0)
+	}
+	warnOfQuorumRisk(&d.Diagnosis, h, c.Newcomer())
 }
 
 // dropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
@@ -35,9 +39,12 @@ func dropCompletedSteps(d *diagnosis.Diagnosis, h *history.History, causeWasRese
 }
 
 // warnOfQuorumRisk adds to each step that stops, removes or resets a member what that means for quorum.
-func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *history.History) {
+// newcomer, which may be "", is known to be no member.
+func warnOfQuorumRisk(d *diagnosis.Diagnosis, h *history.History, newcomer string) {
 	for i, warning := range h.QuorumRisks(d.Remediation, d.Nodes) {
-		if warning != "" {
+		step := d.Remediation[i]
+		stopsNewcomer := step.Impact == diagnosis.ImpactStop && newcomer != "" && step.Member == newcomer
+		if warning != "" && !stopsNewcomer {
 			d.Remediation[i].Danger = textutil.AppendSentence(d.Remediation[i].Danger, warning)
 		}
 	}

@@ -20,20 +20,19 @@ var stepPlaceholders = fill.Table[*finding.Linked]{
 	},
 }
 
-// A namedController is a controller that a placeholder names, and the other values of its finding.
+// A namedController is a controller that a placeholder of a finding names.
 type namedController struct {
 	*finding.Linked
-	name  string
-	value fill.ValueFunc
+	name string
 }
 
 var joinPlaceholders = fill.Table[namedController]{
 	Context: "A controller that joined with data of its own",
 	Prefix:  "node.",
 	Rows: []fill.Row[namedController]{
-		{Name: "earlier-writes", Says: "What it wrote before it joined",
+		{Name: "earlier-writes", Says: "How many Raft entries it applied before it joined",
 			Value: namedController.earlierWrites},
-		{Name: "other-foreign", Says: "The other controllers to reset, given the rule's `keeps`",
+		{Name: "other-foreign", Says: "The other controllers to reset, given the rule's `sides`",
 			Value: func(c namedController) string { return eachOf(c.others()) },
 			List:  namedController.others},
 		{Name: "stopped-foreign", Says: "Those of them that are stopped",
@@ -56,14 +55,14 @@ func withClusterState(c *finding.Linked, value fill.ValueFunc) fill.ValueFunc {
 			return ""
 		}
 		fromHistory := func(property string) string { return c.Scope.History.Property(controller, property) }
-		return joinPlaceholders.Values(namedController{c, controller, value}, fromHistory)(property)
+		return joinPlaceholders.Values(namedController{c, controller}, fromHistory)(property)
 	}))
 }
 
 // listedMembers returns the controllers that a placeholder lists, if the cluster's history supplies it.
 func listedMembers(c *finding.Linked, name string, value fill.ValueFunc) []string {
 	if controller, property := splitProperty(name, value); controller != "" {
-		return joinPlaceholders.Lists(namedController{c, controller, value}, nil)(property)
+		return joinPlaceholders.Lists(namedController{c, controller}, nil)(property)
 	}
 	return stepPlaceholders.Lists(c, nil)(name)
 }
@@ -75,7 +74,7 @@ func (c namedController) earlierWrites() string {
 	return h.WritesBefore(c.name, cmp.Or(h.JoinedAt(c.Nodes), c.From.Time))
 }
 
-func (c namedController) others() []string { return otherForeign(c.Linked, c.name, c.value) }
+func (c namedController) others() []string { return otherForeign(c.Linked, c.name) }
 
 func (c namedController) stoppedOthers() []string {
 	isRunning := func(name string) bool { return c.Scope.History.Property(name, "stopped") == "" }
@@ -99,14 +98,24 @@ func eachOf(names []string) string {
 	return strings.Join(names, "")
 }
 
-// otherForeign returns the controllers, besides first, that must be reset to keep the data that the rule of c keeps.
-func otherForeign(c *finding.Linked, first string, value fill.ValueFunc) []string {
-	if c.Rule == nil {
+// otherForeign returns the controllers, besides first, that must be reset to keep the data of the side that c keeps. If
+// the logs do not decide that, it assumes the first side.
+func otherForeign(c *finding.Linked, first string) (names []string) {
+	choice := c.Choice()
+	if len(choice.Sides) == 0 {
 		return nil
 	}
-	h, keep := c.Scope.History, fill.Substitute(c.Rule.Keeps, value.First)
-	if keep == "" {
+
+	keep := cmp.Or(choice.Keep, choice.Sides[0].Name)
+	first = c.Scope.History.Controller(first).Name
+	if first == keep { // it is not reset, so there are no others
 		return nil
 	}
-	return slices.DeleteFunc(h.ForeignTo(keep), func(name string) bool { return name == h.Controller(first).Name })
+
+	for _, side := range choice.Sides {
+		if side.Name != keep && side.Name != first {
+			names = append(names, side.Name)
+		}
+	}
+	return names
 }

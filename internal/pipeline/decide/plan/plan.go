@@ -47,6 +47,7 @@ var edits = []struct {
 	// Finish the plan. Only now do equal steps look the same.
 	{(*draft).restoreConsequences, complete},
 	{(*draft).restoreOnce, complete},
+	{(*draft).resumeOperations, complete},
 	{(*draft).restoreLeaderFirst, complete},
 	{(*draft).putConfirmationFirst, complete},
 	{(*draft).deferDestructiveSteps, readable},

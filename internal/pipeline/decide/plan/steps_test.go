@@ -8,6 +8,7 @@ import (
 	"zlog/internal/input/streams"
 	"zlog/internal/pipeline/logtest"
 	"zlog/rules"
+	"zlog/rules/solve"
 )
 
 type step = diagnosis.Step
@@ -106,7 +107,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		})(name)
 	}
 	risky := diagnosis.Diagnosis{Remediation: []step{{Impact: diagnosis.ImpactStop, Member: "c2", Danger: "Careful"}}}
-	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "working@c3 900s")...))
+	warnOfQuorumRisk(&risky, newHistory(threeVoters("working@c2 900s", "working@c3 900s")...), "")
 	const rejoined, removed = "blank@c2 59s; log-short@c2 60s last=0; applied@c2 60s index=1 type=Create", "members-changed@c1 60s member=c2 command=RemoveServer"
 	check(t, []row{
 		{"a reset resolved it", remaining(rejoined, diagnosis.Resolved, false, reset), "true"},
@@ -118,7 +119,7 @@ func TestSteps_ClusterState(t *testing.T) {
 		{"a property from the history", value("joiner.id"), "c2"},
 		{"a logged value takes precedence", value("joiner.address"), "logged"},
 		{"an unknown controller", value("other.id"), ""},
-		{"writes before the join", value("joiner.earlier-writes", "applied@c2 1s index=1 type=Create", "applied@c2 9s index=2 type=Update"), "1 write (1 Create)"},
+		{"writes before the join", value("joiner.earlier-writes", "applied@c2 1s index=1 type=Create", "applied@c2 9s index=2 type=Update"), "1 write"},
 		{"one stopped voter", value("stopped-voters", "stopped@c2 50s"), "c2"},
 		{"two", value("stopped-voters", "stopped@c2 50s", "stopped@c3 50s"), "each of c2 and c3"},
 	})
@@ -197,7 +198,7 @@ func TestSteps_SpareMembersWithoutALog(t *testing.T) {
 
 func TestSteps_ControllersToReset(t *testing.T) {
 	c := linked("failed 1", withHistory(threeVoters("founded@c2 1s", "founded@c3 1s", "stopped@c3 50s")...))
-	c.Rule = &rules.Diagnosis{Keeps: "c1"}
+	c.Rule, c.Best = &rules.Diagnosis{Keeps: "c1"}, &solve.Solution{}
 	listed := func(name string) []string { return listedMembers(c, name, func(name string) string { return name }) }
 	check(t, []row{
 		{"the others that have data of their own", listed("c3.other-foreign"), "[c2]"},

@@ -28,29 +28,22 @@ func (d *draft) versionsBefore(upgrade diagnosis.Upgrade) []rules.VersionRange {
 
 	var possible []rules.VersionRange
 	reported := map[string]bool{}
-	isShown := false
 	for _, n := range d.nodes {
-		if n.Kind != diagnosis.Controller || n.Version == "" && len(n.Sources) == 0 {
+		if n.Kind != diagnosis.Controller {
 			continue
 		}
 
-		isShown = true
 		if n.Version != "" {
 			reported[n.Version] = true
 		}
-		if !d.isStandalone(n) {
+		if d.adapter.logsRaft[n.Name] { // most controllers of the old versions are standalone
 			possible = append(possible, d.Finding.Scope.PossibleVersions(n.Name))
 		}
 	}
 
 	olderIsUnseen := upgrade == diagnosis.UpgradesOlderController && len(reported) < 2
-	if !isShown || olderIsUnseen {
+	if olderIsUnseen && !d.adapter.runsV2 {
 		return []rules.VersionRange{rules.AnyVersion}
 	}
 	return possible
-}
-
-// isStandalone reports whether a controller started and kept running without logging anything about Raft.
-func (d *draft) isStandalone(n diagnosis.Node) bool {
-	return n.Starts > 0 && n.State == diagnosis.MemberRunning && !d.adapter.logsRaft[n.Name]
 }

@@ -1,0 +1,164 @@
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/data/diagnosis"
+)
+
+// planOf returns the hosts and commands of a finding's steps, one step to a line.
+func planOf(d *diagnosis.Diagnosis) string {
+	var lines []string
+	for _, st := range d.Remediation {
+		lines = append(lines, st.Machine+": "+unwrap(st.Command))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// checkInOrder requires that a plan has a line for each of some "HOST: TEXT" pairs, in that order.
+func checkInOrder(t *testing.T, plan string, want []string) {
+	t.Helper()
+	rest := want
+	for line := range strings.SplitSeq(plan, "\n") {
+		if len(rest) == 0 {
+			break
+		}
+
+		host, text, _ := strings.Cut(rest[0], ": ")
+		if strings.HasPrefix(line, host+": ") && strings.Contains(line, text) {
+			rest = rest[1:]
+		}
+	}
+	if len(rest) > 0 {
+		t.Errorf("no step %q in order:\n%s", rest[0], plan)
+	}
+}
+
+func TestOperations_PlanRepairsRepeatsAndConfirms(t *testing.T) {
+	t.Parallel()
+	const addCtrl2 = "ctrl1: cluster add tls:ctrl2.ziti.example.com:6262 --voter=false"
+	firewalled := []string{"ctrl1: nc -vz -w 5 ctrl2.ziti.example.com 6262", addCtrl2, "ctrl1: cluster list"}
+
+	for _, x := range []struct {
+		input, id, headline string
+		steps               []string
+	}{
+		{"join-firewalled", "cluster-join-failed", "ctrl2 failed to join", firewalled},
+		{"join-firewalled/ctrl1.log.gz", "cluster-join-failed", "ctrl2 failed to join", firewalled},
+		{"join-firewalled/ctrl2.log.gz", "cluster-join-failed", "ctrl2 failed to join", nil},
+		{"add-on-follower-name-unresolved", "cluster-join-failed", "ctrl1 cannot resolve ctrl3", []string{
+			"ctrl1: getent hosts ctrl3", "ctrl1: cluster add tls:ctrl3", "ctrl1: cluster list",
+		}},
+		{"add-joiner-not-started", "identity-file-missing", "ctrl3 failed to join", []string{
+			"ctrl3: systemctl restart", "ctrl1: cluster add tls:ctrl3", "ctrl1: cluster list",
+		}},
+		{"remove-without-quorum", "quorum-loss", "lost quorum", []string{
+			"ctrl2: systemctl start", `ctrl1: cluster remove "${`, "ctrl1: cluster list",
+		}},
+		{"transfer-to-non-voter", "leadership-transfer-failed", "transfer to ctrl4", []string{"ctrl1: transfer-leadership"}},
+		{"demote-leader", "leader-removed-itself", "ctrl1 removed itself", []string{
+			"ctrl1: systemctl restart", "ctrl2: cluster add tls:ctrl1",
+		}},
+		{"restore-wrong-path", "database-restore-failed", "backups/ctrl-0412.db", []string{
+			"hq-ctrl1: snapshot-db", "hq-ctrl1: restore-from-db",
+		}},
+		{"backup-read-only-path", "database-backup-failed", "/srv/backup/ctrl.db", []string{"ctrl2: snapshot-db"}},
+		{"init-password-too-short", "cluster-init-failed", "password", []string{`ctrl1: cluster init "${`}},
+		{"join-through-alias", "joined-through-alias", "ctl02", []string{"ctl02: systemctl restart"}},
+	} {
+		t.Run(x.input, func(t *testing.T) {
+			t.Parallel()
+			d := &diagnoseJSON(t, "", filepath.Join("testdata", "membership", x.input)).Diagnoses[0]
+			if d.ID != x.id || !strings.Contains(d.Headline, x.headline) {
+				t.Fatalf("%s: %s", d.ID, d.Headline)
+			}
+
+			plan := planOf(d)
+			checkInOrder(t, plan, x.steps)
+			if d.ID != "cluster-init-failed" && strings.Contains(plan, " init ") {
+				t.Errorf("the plan initializes a controller:\n%s", plan)
+			}
+		})
+	}
+}
+
+func TestOperations_CorrectedTypoIsHealthy(t *testing.T) {
+	t.Parallel()
+	if r := diagnoseJSON(t, "", "testdata/membership/add-typo-then-success"); r.Verdict != diagnosis.Healthy {
+		t.Error(describeDecision(r))
+	}
+}
+
+func TestOperations_PastedOutput(t *testing.T) {
+	t.Parallel()
+	const (
+		add     = "$ ziti agent cluster add tls:c2.example:6262\n"
+		refused = "cluster add failed: unable to dial tls:c2.example:6262: dial tcp 192.0.2.2:6262: connect: connection refused\n"
+	)
+
+	for _, x := range []struct{ name, paste, want string }{
+		{"an add", add + refused, "cluster-join-failed"},
+		{"without its command", refused, "cluster-join-failed"},
+		{"a later success", add + refused + add + "success, added peer at tls:c2.example:6262 to cluster\n", ""},
+		{
+			"another controller's success",
+			add + refused + "$ ziti agent cluster add tls:c3.example:6262\nsuccess, added peer at tls:c3.example:6262 to cluster\n",
+			"cluster-join-failed",
+		},
+		{"a timeout", add + "timeout waiting for message reply: context deadline exceeded\n", "cluster-command-timed-out"},
+		{"a standalone controller", add + "cluster add failed: controller not running in clustered mode\n", "cluster-command-on-standalone"},
+		{"an error that no rule knows", "$ ziti agent cluster remove c2\nerror: the moon is full\n", "member-removal-failed"},
+		{"a transfer", "$ ziti agent cluster transfer-leadership c9\nerror: no cluster node found with id c9\n", "leadership-transfer-failed"},
+		{
+			"a removal by address",
+			"$ ziti agent cluster remove tls:c2:6262\nsuccess, removed tls:c2:6262 from cluster\n", "member-removal-without-effect",
+		},
+	} {
+		got := ""
+		for _, d := range diagnoseJSON(t, x.paste).Diagnoses {
+			if !isInfo(d) && got == "" {
+				got = d.ID
+			}
+		}
+		if got != x.want {
+			t.Errorf("%s: %q, want %q", x.name, got, x.want)
+		}
+	}
+}
+
+func TestOperations_LaterLogsConfirmTheJoin(t *testing.T) {
+	t.Parallel()
+	const dir = "testdata/membership/add-typo-then-success"
+	earlier := filepath.Join(t.TempDir(), "earlier.json")
+	runZlog(t, "", "diagnose", dir, "--until", "06:34:30", "-o", earlier)
+
+	if _, answer, errs := runZlog(t, "", dir, "--after", earlier); !strings.HasPrefix(answer, "✔ 1 problem is resolved") {
+		t.Errorf("%s%s", answer, errs)
+	}
+}
+
+func TestOperations_SignatureOfTheErrorGivesTheReason(t *testing.T) {
+	t.Parallel()
+	log := goLine("08:00:00", "error", "agent error performing init.edge: (bootstrap only works on new clusters)")
+	title := strings.ToLower(builtInPack(t).Signature("raft-cant-bootstrap").Title)
+
+	d := diagnoseJSON(t, log).Diagnoses[0]
+	_, reason, _ := strings.Cut(d.Headline, ": ")
+	if d.ID != "cluster-init-failed" || reason == "" || !strings.Contains(title, strings.ToLower(reason)) {
+		t.Errorf("%s: %s", d.ID, d.Headline)
+	}
+}
+
+func TestOperations_PointersInPlaceOfTheErrorLeadToTheAgent(t *testing.T) {
+	t.Parallel()
+	const paste = "$ ziti ops cluster add tls:c2.example:6262\n" +
+		"Error: [POST /cluster/add-member][400] clusterMemberAddBadRequest  &{Error:0xc000010000 Meta:0xc000020000}\n"
+
+	d := &diagnoseJSON(t, paste).Diagnoses[0]
+
+	if !strings.Contains(d.Headline, "the CLI does not show why") || !strings.Contains(planOf(d), "agent cluster add") {
+		t.Errorf("%s\n%s", d.Headline, planOf(d))
+	}
+}

@@ -1,0 +1,256 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/nodes"
+	"zlog/rules/fill"
+)
+
+// An action is what an operator asked of the cluster. pack/controller/attempts.yaml assigns one to each line.
+type action string
+
+// The actions that the model tells apart. The others matter only to the rules.
+const (
+	actionInit     action = "init"
+	actionAdd      action = "add"     // the command ran on a member
+	actionJoin     action = "join"    // the command ran on the new controller
+	actionPromote  action = "promote" // an add whose subject is a non-voter already
+	actionDemote   action = "demote"  // an add whose subject was the leader, which removed itself
+	actionRemove   action = "remove"
+	actionTransfer action = "transfer"
+	actionRestore  action = "restore"
+	actionBackup   action = "backup"
+)
+
+// goal returns the action that stands for all ways to the same result.
+func (a action) goal() action {
+	if a == actionJoin || a == actionPromote || a == actionDemote {
+		return actionAdd
+	}
+	return a
+}
+
+// A party is a controller that a line names. It is zero if the line names none.
+type party struct {
+	name    string // that of its log, or else its ID, or else its hostname or address
+	id      string
+	address string      // the one that it advertises, as far as any log shows
+	node    *nodes.Node // nil if its log was not provided
+}
+
+// An attempt is one line about a command that has not succeeded: its failure, or a request that a member received.
+type attempt struct {
+	line    *event.Match
+	action  action
+	subject party // the controller to add, remove, initialize or hand leadership to
+}
+
+func (a attempt) isRequest() bool { return a.line.Effect == effect.OperationRequested }
+
+// answers reports whether a failure came while a request, which may be zero, was pending.
+func (a attempt) answers(request attempt) bool {
+	return request.line != nil && !a.line.At.IsZero() && a.line.At.Sub(request.line.LastAt) <= requestTimeout
+}
+
+// has reports whether the attempt's line has a capture that serves as a flag.
+func (a attempt) has(flag string) bool { return a.line.Capture(flag) != "" }
+
+// An operation is the attempts at one goal for one subject, up to a success. Nothing retries a typed command, so
+// silence does not end it.
+type operation struct {
+	attempts []attempt    // in order
+	success  *event.Match // nil if no line shows one
+}
+
+// latest returns the most recent attempt.
+func (op *operation) latest() attempt { return op.attempts[len(op.attempts)-1] }
+
+// decisive returns the last attempt that gives a reason, or else the last request. The operator got past the reasons
+// of the earlier ones.
+func (op *operation) decisive() attempt {
+	for _, a := range slices.Backward(op.attempts) {
+		if !a.isRequest() {
+			return a
+		}
+	}
+	return op.latest()
+}
+
+// lastTry returns when the operation was last attempted.
+func (op *operation) lastTry() (at time.Time) {
+	for _, a := range op.attempts {
+		at = event.Later(at, a.line.LastAt)
+	}
+	return at
+}
+
+// findOperations groups the attempts in the logs, and gives each group the success that ended it.
+func (raft *Raft) findOperations(successes *successIndex) []*operation {
+	type key struct {
+		goal    action
+		subject string
+	}
+
+	var all []*operation
+	open := map[key]*operation{}
+	for _, a := range raft.findAttempts() {
+		k := key{a.action.goal(), a.subject.name}
+		op := open[k]
+		if op == nil || successes.precedes(op, a) {
+			op = &operation{}
+			open[k] = op
+			all = append(all, op)
+		}
+		op.attempts = append(op.attempts, a)
+	}
+
+	for _, op := range all {
+		op.success = successes.after(op)
+	}
+	return all
+}
+
+// findAttempts returns the attempts in order. Pasted output counts only for an action that no log shows, because it
+// has no times by which to match the two.
+func (raft *Raft) findAttempts() []attempt {
+	var all []attempt
+	var request attempt // the latest
+	logged := map[action]bool{}
+	for _, m := range raft.set.Significant {
+		if m.Effect != effect.OperationFailed && m.Effect != effect.OperationRequested {
+			continue
+		}
+
+		a := raft.readAttempt(m)
+		if a.action == "" {
+			continue
+		}
+
+		// The error of a forwarded add may name no controller, but the leader has logged the request.
+		if a.isRequest() {
+			request = a
+		} else if a.action == actionAdd && a.subject.name == "" && a.answers(request) {
+			a.subject = request.subject
+		}
+
+		all = append(all, a)
+		if !a.isRequest() && !a.has(capture.Pasted) {
+			logged[a.action.goal()] = true
+		}
+	}
+	return slices.DeleteFunc(all, func(a attempt) bool { return a.has(capture.Pasted) && logged[a.action.goal()] })
+}
+
+// readAttempt works out the action and the subject of a line. OpenZiti does not log a command's arguments.
+func (raft *Raft) readAttempt(m *event.Match) attempt {
+	a := attempt{line: m, action: action(m.Capture(capture.Action))}
+	a.subject = raft.partyOf(m.Capture(capture.Member), m.Capture(capture.Address))
+
+	actsOnWriter := a.action == actionJoin || a.action == actionInit || a.action == actionBackup
+	switch {
+	case a.has(capture.Pasted) && a.action == actionJoin:
+		a.subject = party{}
+	case a.has(capture.Pasted):
+	case actsOnWriter:
+		a.subject = raft.partyNamed(m.Node)
+	case a.action == actionDemote:
+		a.subject = raft.partyNamed(cmp.Or(raft.At(m.At.Add(-event.Simultaneous)).Leader, m.Node))
+	case a.action == actionRestore:
+		a.subject = party{}
+	}
+
+	if seat := raft.seatAt(a.subject, m.At); a.action == actionAdd && seat != nil && !seat.mayVote() {
+		a.action = actionPromote
+	}
+	return a
+}
+
+// partyOf returns the controller with an ID or an address, either of which may be empty. The address may be mistyped,
+// so its host is enough.
+func (raft *Raft) partyOf(id, address string) party {
+	host, _ := fill.SplitEndpoint(address)
+	n := cmp.Or(raft.set.FindNode(id, address), raft.controllerOn(host))
+	if n != nil {
+		return party{n.Name, n.ID, cmp.Or(n.Address, address), n}
+	}
+	if mb := raft.roster.find(id, address); mb != nil {
+		return party{mb.name, mb.id, cmp.Or(mb.address, address), nil}
+	}
+
+	name := host
+	if isIPAddress(host) { // alone, it would not read as a controller
+		name = address
+	}
+	return party{cmp.Or(id, name), id, address, nil}
+}
+
+// isIPAddress reports whether a host is written as an IPv4 or IPv6 address.
+func isIPAddress(host string) bool {
+	return strings.Contains(host, ":") || host != "" && strings.Trim(host, "0123456789.") == ""
+}
+
+// controllerOn returns the only controller on a host, or nil. Members can share a host, so an address with another port
+// is taken only for that of a controller which waits to join. A log without any address is matched by its name.
+func (raft *Raft) controllerOn(host string) (found *nodes.Node) {
+	if host == "" {
+		return nil
+	}
+
+	label, _, _ := strings.Cut(host, ".")
+	for _, n := range raft.controllers() {
+		own, _ := fill.SplitEndpoint(n.Address)
+		isNamedSo := n.Address == "" && strings.EqualFold(n.Name, label)
+		waitsThere := strings.EqualFold(own, host) && !raft.tookPart(n)
+		if !isNamedSo && !waitsThere {
+			continue
+		}
+		if found != nil {
+			return nil
+		}
+		found = n
+	}
+	return found
+}
+
+func (raft *Raft) findControllers() []*nodes.Node {
+	return generic.Filter(raft.set.Nodes, func(n *nodes.Node) bool { return n.Kind() == diagnosis.Controller })
+}
+
+func (raft *Raft) tookPart(n *nodes.Node) bool {
+	mb := raft.roster.byNode[n]
+	return mb != nil && mb.tookPart
+}
+
+// partyNamed returns the controller that has a name in the history.
+func (raft *Raft) partyNamed(name string) party {
+	if n := raft.set.Node(name); n != nil {
+		return party{n.Name, n.ID, n.Address, n}
+	}
+	return raft.partyOf(name, "")
+}
+
+// memberOf returns the member that a party is, or nil.
+func (raft *Raft) memberOf(p party) *member {
+	return cmp.Or(raft.roster.byNode[p.node], raft.roster.find(p.id, p.address))
+}
+
+// seatAt returns the seat that a party had at a time, or nil if no log lists it then.
+func (raft *Raft) seatAt(p party, at time.Time) *seat {
+	configuration := raft.roster.configurationAt(at)
+	mb := raft.memberOf(p)
+	if mb == nil || at.IsZero() || !configuration.listed {
+		return nil
+	}
+	return configuration.seatOf(mb)
+}
+
+func (s *seat) mayVote() bool { return s.suffrage != diagnosis.NonVoter }

@@ -1,0 +1,91 @@
+package cluster_test
+
+import (
+	"strings"
+	"testing"
+
+	"zlog/internal/pipeline/logtest"
+)
+
+// The entries of these tests. ctrl1 leads a cluster of one.
+const (
+	soleLeader = "started@ctrl1 0s id=ctrl1; became-leader@ctrl1 1s; " +
+		"configured@ctrl1 1s servers=[[{Suffrage:Voter~ID:ctrl1~Address:tls:ctrl1:6262}]]; "
+	ctrl2Waits = "started@ctrl2 0s id=ctrl2; blank@ctrl2 1s; waiting@ctrl2 2s address=tls:ctrl2:6262; "
+	ctrl2Added = "members-changed@ctrl1 3 command=0 member=ctrl2 address=tls:ctrl2:6262 " +
+		"servers=[[{Suffrage:Voter~ID:ctrl1~Address:tls:ctrl1:6262}~{Suffrage:Voter~ID:ctrl2~Address:tls:ctrl2:6262}]]"
+	addFails = "operation-failed@ctrl1 2 action=add "
+)
+
+// operations returns the given captures of each failed operation in a log.
+func operations(log string, captures ...string) string {
+	var all []string
+	for _, f := range factsNamed(logtest.Build(log), "operation-failed") {
+		var values []string
+		for _, name := range captures {
+			values = append(values, f.Capture(name))
+		}
+		all = append(all, strings.Join(values, " "))
+	}
+	return strings.Join(all, ", ")
+}
+
+// ending returns the last entry of a log, which is ten minutes long unless it has entries hours later.
+func ending(log string) string {
+	if i := strings.LastIndex(log, "leads@ctrl1"); i >= 0 {
+		return log[i:]
+	}
+	return "leads@ctrl1 10"
+}
+
+func TestOperations_OnlyTheirOwnSuccessEndsThem(t *testing.T) {
+	const hoursLater = "; leads@ctrl1 9h"
+	for _, x := range []struct{ name, log, want string }{
+		{"nothing follows", addFails + "address=tls:ctrl2:6262", "add open"},
+		{"the subject is added", addFails + "address=tls:ctrl2:6262; " + ctrl2Added, "add succeeded"},
+		{"another controller is added", addFails + "address=tls:ctrl3:6262; " + ctrl2Added, "add open"},
+		{"a typo is corrected", addFails + "address=tls:crtl2:6262 misaddressed=yes; " + ctrl2Added, "add succeeded"},
+		{"it fails after a success", ctrl2Added + "; operation-failed@ctrl1 4 action=add address=tls:ctrl3:6262", "add open"},
+		{"it was given up", addFails + "address=tls:ctrl2:6262" + hoursLater, "add abandoned"},
+		{
+			"the subject still waits",
+			ctrl2Waits + addFails + "address=tls:ctrl2:6262; waiting@ctrl2 9h address=tls:ctrl2:6262" + hoursLater, "add open",
+		},
+		{"a daily job fails", "operation-failed@ctrl1 0 48h 24h action=backup; leads@ctrl1 60h", "backup open"},
+		{"a backup succeeds", "operation-failed@ctrl1 2 action=backup; operation-succeeded@ctrl1 3 action=backup", "backup succeeded"},
+		{
+			"another controller's backup succeeds",
+			"operation-failed@ctrl1 2 action=backup; operation-succeeded@ctrl2 3 action=backup", "backup open",
+		},
+		{
+			"a backup fails after it is logged",
+			"operation-failed@ctrl1 2 action=backup; operation-succeeded@ctrl1 4 action=backup; operation-failed@ctrl1 4m1s action=backup",
+			"backup open",
+		},
+		{"there was nothing to do", "operation-failed@ctrl1 2 action=init needless=yes", "init needless"},
+		{"a request has no effect", "operation-requested@ctrl1 2 action=add member=ctrl2", "add open"},
+		{"a request has just arrived", "operation-requested@ctrl1 9m55s action=add member=ctrl2", ""},
+		{"a request succeeds", "operation-requested@ctrl1 2m59s action=add member=ctrl2; " + ctrl2Added, ""},
+		{"the change was applied despite the error", ctrl2Added + "; operation-failed@ctrl1 3m1s action=add uncommitted=yes", ""},
+	} {
+		if got := operations(soleLeader+x.log+"; "+ending(x.log), "action", "outcome"); got != x.want {
+			t.Errorf("%s: %q, want %q", x.name, got, x.want)
+		}
+	}
+}
+
+func TestOperations_NameWhoDialed(t *testing.T) {
+	const request = "operation-requested@ctrl1 2 action=add member=ctrl2 address=tls:ctrl2:6262; "
+	for _, x := range []struct{ name, log, want string }{
+		{"an add on the leader", addFails + "address=tls:ctrl2:6262", "ctrl2 ctrl1 ctrl2"},
+		{"an add on a follower", "operation-failed@ctrl3 2 action=add address=tls:ctrl2:6262", "ctrl2 ctrl1 ctrl2"},
+		{"an add on a 1.1 follower", "operation-failed@ctrl3 2 action=add address=tls:ctrl2:6262 direct=yes", "ctrl2 ctrl3 ctrl2"},
+		{"a follower's error names nobody", request + "operation-failed@ctrl3 2m5s action=add", "ctrl2 ctrl1 ctrl2"},
+		{"a join that times out", request + "operation-failed@ctrl2 2m5s action=join", "ctrl2 ctrl1 ctrl2"},
+		{"a join that reaches no member", "operation-failed@ctrl2 2 action=join via=tls:ctrl1:6262 forwarding=yes", "ctrl2 ctrl2 ctrl1"},
+	} {
+		if got := operations(soleLeader+ctrl2Waits+x.log, "subject", "dialer", "target"); got != x.want {
+			t.Errorf("%s: %q, want %q", x.name, got, x.want)
+		}
+	}
+}

@@ -1,0 +1,152 @@
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/effect"
+	"zlog/internal/model/connection"
+	"zlog/internal/model/nodes"
+	"zlog/internal/model/raftlog"
+)
+
+// importCommand is the type of the Raft entry that replaces the whole database, in a migration or a restore.
+const importCommand = "SyncSnapshotCommand"
+
+// initialIndex is the highest Raft index that a bootstrap and the creation of the administrator reach: 10 in 1.1.15 and
+// 1.6.8, 11 in 2.0.3, and one more for an election after a restart.
+const initialIndex = 12
+
+// A Side is one of several separately bootstrapped clusters, as it was before it met the others.
+type Side struct {
+	Name     string    // the controller that stands for it
+	Members  int       // 0 if no log lists them
+	Routers  int       // how many routers were connected to its members
+	Imported time.Time // when it imported a database; zero if no log shows that
+	Founded  time.Time // when it was bootstrapped; zero if no log shows that
+	Since    time.Time // the earliest time at which it is known to have existed
+	Index    int       // the last Raft index that it applied; 0 if unknown
+}
+
+// Writes returns how many Raft entries the side applied beyond those of its initialization.
+func (s Side) Writes() int { return max(s.Index-initialIndex, 0) }
+
+// IsUnused reports whether the logs show the side's whole history, and nothing happened in it after its initialization.
+func (s Side) IsUnused() bool {
+	isLogged := !s.Founded.IsZero() && s.Index > 0
+	return isLogged && s.Imported.IsZero() && s.Routers == 0 && s.Members <= 1 && s.Writes() == 0
+}
+
+// Sides returns the clusters of some controllers, given by name, ID or address, as they were just before a time. It
+// adds those of the other controllers that have met the first one with data of their own.
+func (raft *Raft) Sides(controllers []string, met time.Time) []Side {
+	var all []*nodes.Node
+	for _, name := range slices.Concat(controllers, raft.ForeignTo(controllers[0])) {
+		n := raft.set.Controller(name)
+		if !slices.ContainsFunc(all, func(other *nodes.Node) bool { return other.Name == n.Name }) {
+			all = append(all, n)
+		}
+	}
+
+	sides := make([]Side, len(all))
+	for i, n := range all {
+		others := slices.Delete(slices.Clone(all), i, i+1)
+		sides[i] = raft.sideOf(n, others, met.Add(-time.Millisecond))
+	}
+	return sides
+}
+
+// sideOf describes the cluster of n until a time. others are the controllers that stand for the other clusters.
+func (raft *Raft) sideOf(n *nodes.Node, others []*nodes.Node, until time.Time) Side {
+	servers := raft.membersApartFrom(n, others, until)
+	side := Side{Name: n.Name, Members: len(servers)}
+
+	members := []*nodes.Node{n}
+	for _, sv := range servers {
+		if member := raft.set.FindNode(sv.ID, sv.Address); member != nil && member != n {
+			members = append(members, member)
+		}
+	}
+
+	routers := map[string]bool{}
+	for _, member := range members {
+		raft.addOwnHistory(&side, member, until)
+		for _, router := range raft.routersOf(member, until) {
+			routers[router] = true
+		}
+	}
+	side.Routers = len(routers)
+	return side
+}
+
+// membersApartFrom returns the last member list until a time that has n and none of the others.
+func (raft *Raft) membersApartFrom(n *nodes.Node, others []*nodes.Node, until time.Time) []raftlog.Server {
+	for _, list := range slices.Backward(raft.Memberships) {
+		if !list.At.After(until) && list.has(n) && !slices.ContainsFunc(others, list.has) {
+			return list.Servers
+		}
+	}
+	return nil
+}
+
+// addOwnHistory adds to a side what one member's log shows until a time. What precedes an empty start no longer exists.
+func (raft *Raft) addOwnHistory(side *Side, n *nodes.Node, until time.Time) {
+	since := n.First
+	var founded time.Time
+	for _, m := range n.Significant {
+		switch {
+		case m.At.After(until):
+		case m.Effect == effect.Blank:
+			since, founded = m.At, time.Time{}
+		case m.Effect == effect.Founded:
+			founded = m.At
+		}
+	}
+
+	for when, entry := range n.Applied() {
+		if when.Before(since) || when.After(until) {
+			continue
+		}
+		side.Index = max(side.Index, int(entry.Index))
+		if raft.commandNames[entry.Kind] == importCommand {
+			side.Imported = earliest(side.Imported, when)
+		}
+	}
+	if _, isComplete := n.LastIndex(until); !isComplete {
+		side.Index = 0
+	}
+
+	side.Founded = earliest(side.Founded, founded)
+	side.Since = earliest(side.Since, event.Later(since, founded))
+}
+
+// earliest returns the earlier of two times, of which a zero one is unknown.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+// routersOf returns the routers that had a control channel to a controller until a time, according to either end.
+func (raft *Raft) routersOf(controller *nodes.Node, until time.Time) (routers []string) {
+	for _, n := range raft.set.Nodes {
+		for _, e := range n.ConnectionEvents {
+			wasConnected := e.State == connection.Up || e.State == connection.Down
+			if !wasConnected || e.Time.Add(-n.Offset).After(until) {
+				continue
+			}
+
+			switch {
+			case n == controller && e.Kind == connection.FromRouter:
+				routers = append(routers, e.Peer)
+			case e.Kind == diagnosis.ControlChannel && e.Peer != "" && e.Peer == controller.ID:
+				routers = append(routers, cmp.Or(n.RouterID, n.Name))
+			}
+		}
+	}
+	return routers
+}

@@ -1,0 +1,106 @@
+package link
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+	"zlog/internal/data/event"
+	"zlog/internal/data/event/capture"
+	"zlog/internal/model/cluster"
+	"zlog/internal/pipeline/decide/finding"
+	"zlog/rules"
+)
+
+// blocksAttempt holds if effect is a failed operation, and cause is why it fails: the cluster has no leader, the
+// subject is down, or another line says more about each attempt than the operation's own error.
+func blocksAttempt(cause, effect *finding.Linked) bool {
+	attempt := effect.Attempt()
+	if attempt == nil || !effect.IsProblem() || cause.Attempt() != nil || !cause.IsProblem() || cause.Conditional {
+		return false
+	}
+
+	isOngoing := cause.Status != diagnosis.Resolved
+	switch {
+	case attempt.Capture(capture.NeedsLeader) != "":
+		return isOngoing && cause.Trouble() != nil && cause.Severity == diagnosis.Critical
+	case isEchoOf(cause, effect):
+		return saysMoreThanAttempt(cause, effect)
+	}
+	return isOngoing && hasVagueError(effect) && (keepsSubjectDown(cause, attempt) || missesSubject(cause, attempt))
+}
+
+// absorbsEcho holds if cause is a failed operation, and effect is only how the same attempts appear in other lines.
+func absorbsEcho(cause, effect *finding.Linked) bool {
+	if cause.Attempt() == nil || effect.Attempt() != nil || !isEchoOf(effect, cause) {
+		return false
+	}
+	return !slices.Contains(effect.Explains, cause.ID) && !isBroaderThan(effect, cause)
+}
+
+// isEchoOf reports whether every line of c was logged during one of the attempts that another finding reports.
+func isEchoOf(c, attempts *finding.Linked) bool {
+	if len(c.Lines) == 0 || c.Kind == finding.Check {
+		return false
+	}
+	return generic.Every(c.Lines, func(m *event.Match) bool { return slices.ContainsFunc(attempts.Lines, m.Coincides) })
+}
+
+// saysMoreThanAttempt reports whether echo, whose lines coincide with the attempts of an operation, has their reason.
+func saysMoreThanAttempt(echo, operation *finding.Linked) bool {
+	if isBroaderThan(echo, operation) {
+		return true
+	}
+
+	namesCause := echo.Kind != finding.Unknown && !echo.Symptom && (echo.Reason == nil || !echo.Reason.Passing)
+	return namesCause && hasOwnLine(echo, operation) && hasVagueError(operation)
+}
+
+// isBroaderThan reports whether echo matters beyond the operation with which it coincides: it is a known bug, a
+// diagnosis with evidence of its own, or one that takes the operation's place. The rules for operations know the
+// certificate errors of a join themselves, and which controller is at fault.
+func isBroaderThan(echo, operation *finding.Linked) bool {
+	if echo.Kind != finding.Rule {
+		return echo.IsConclusiveBug()
+	}
+
+	hasOwnEvidence := echo.Rule.Layer != rules.TrustLayer && hasOwnLine(echo, operation)
+	return echo.IsProblem() && (hasOwnEvidence || slices.Contains(echo.Rule.Suppresses, operation.ID))
+}
+
+// hasOwnLine reports whether c has a line that another finding lacks.
+func hasOwnLine(c, other *finding.Linked) bool {
+	return slices.ContainsFunc(c.Lines, func(m *event.Match) bool {
+		return !slices.ContainsFunc(other.Lines, func(o *event.Match) bool { return o.Position() == m.Position() })
+	})
+}
+
+// hasVagueError reports whether the error of a failed operation leaves open what is wrong with the other controller.
+func hasVagueError(operation *finding.Linked) bool {
+	reason := operation.Scope.Rules.InnermostReason(operation.Attempt().Capture(capture.Error))
+	return reason == nil || reason.Passing
+}
+
+// keepsSubjectDown reports whether c is about the subject of an attempt, whose log ends with an exit.
+func keepsSubjectDown(c *finding.Linked, attempt *event.Match) bool {
+	subject := c.Scope.History.Node(attempt.Capture(capture.Subject))
+	if subject == nil || !subject.LastPeriod().State.IsDown() || !slices.Contains(c.Nodes, subject.Name) {
+		return false
+	}
+	return c.Severity.Rank() >= diagnosis.Error.Rank() && c.Last.After(subject.LastPeriod().Since.Add(-event.Nearby))
+}
+
+// missesSubject reports whether c is the absence of the member that an attempt is about. The error of a transfer names
+// no member, so any missing one may be meant.
+func missesSubject(c *finding.Linked, attempt *event.Match) bool {
+	trouble := c.Trouble()
+	if trouble == nil || trouble.From.After(attempt.LastAt) {
+		return false
+	}
+
+	subject := attempt.Capture(capture.Subject)
+	if subject == "" {
+		return attempt.Capture(capture.Action) == "transfer"
+	}
+	return slices.Contains(cluster.Names(trouble.Members), subject)
+}

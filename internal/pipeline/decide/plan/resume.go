@@ -1,0 +1,40 @@
+package plan
+
+import (
+	"slices"
+
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
+)
+
+// resumeOperations finishes the operations that fail because of an ongoing finding. Their steps follow its repair, and
+// their confirmation replaces its own, since it shows both.
+func (d *draft) resumeOperations() {
+	if d.Past() || d.Finding.Origin != nil {
+		return
+	}
+
+	var resumed []diagnosis.Step
+	for _, effect := range d.all {
+		// The plan of a finding about several clusters joins them in its own way.
+		isBlocked := effect.Finding.IsConsequenceOf(d.Finding, len(d.all)) && effect.Finding.Scope == d.Finding.Scope
+		if isBlocked && effect.Finding.IsProblem() && !effect.Past() {
+			resumed = append(resumed, generic.Filter(effect.Remediation, resumesOperation)...)
+		}
+	}
+	if len(resumed) == 0 {
+		return
+	}
+
+	// The plan ends with the confirmation, and then with advice for the future, which would now be a distraction.
+	repair := d.Remediation
+	if end := slices.IndexFunc(repair, confirmsPlan); end >= 0 {
+		repair = repair[:end+1]
+	}
+	if slices.ContainsFunc(resumed, confirmsPlan) {
+		repair = slices.DeleteFunc(repair, confirmsPlan)
+	}
+	d.Remediation = slices.Concat(repair, resumed)
+}
+
+func resumesOperation(st diagnosis.Step) bool { return st.Resumes }
