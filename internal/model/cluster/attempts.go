@@ -166,6 +166,8 @@ func (raft *Raft) readAttempt(m *event.Match) attempt {
 		a.subject = raft.partyNamed(cmp.Or(raft.At(m.At.Add(-event.Simultaneous)).Leader, m.Node))
 	case a.action == actionRestore:
 		a.subject = party{}
+	case a.action == actionAdd:
+		a.subject = cmp.Or(raft.failedNewcomerAt(a.subject, m.At), a.subject)
 	}
 
 	if seat := raft.seatAt(a.subject, m.At); a.action == actionAdd && seat != nil && !seat.mayVote() {
@@ -191,6 +193,24 @@ func (raft *Raft) partyOf(id, address string) party {
 		name = address
 	}
 	return party{cmp.Or(id, name), id, address, nil}
+}
+
+// failedNewcomerAt returns the controller that an unknown IP address stands for: the only one that had exited by a time
+// without logging its address or taking part in the cluster. Otherwise, it returns zero.
+func (raft *Raft) failedNewcomerAt(p party, at time.Time) party {
+	host, _ := fill.SplitEndpoint(p.address)
+	if p.node != nil || p.id != "" || !isIPAddress(host) {
+		return party{}
+	}
+
+	failed := generic.Filter(raft.controllers(), func(n *nodes.Node) bool {
+		last := n.LastPeriod()
+		return n.Address == "" && !raft.tookPart(n) && last.State.IsDown() && last.Since.Before(at)
+	})
+	if len(failed) != 1 {
+		return party{}
+	}
+	return party{failed[0].Name, failed[0].ID, p.address, failed[0]}
 }
 
 // isIPAddress reports whether a host is written as an IPv4 or IPv6 address.

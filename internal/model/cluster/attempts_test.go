@@ -89,3 +89,17 @@ func TestOperations_NameWhoDialed(t *testing.T) {
 		}
 	}
 }
+
+func TestOperations_UnknownIPAddressIsTheNewcomerThatExited(t *testing.T) {
+	const byIP = addFails + "address=tls:192.0.2.2:6262"
+	for _, x := range []struct{ name, log, want string }{
+		{"it exited at startup", "started@ctrl2 5s; crashed@ctrl2 6s; " + byIP, "ctrl2"},
+		{"it exited afterward", "started@ctrl2 5s; " + byIP + "; crashed@ctrl2 3", "tls:192.0.2.2:6262"},
+		{"two exited", "started@ctrl2 5s; crashed@ctrl2 6s; started@ctrl3 7s; crashed@ctrl3 8s; " + byIP, "tls:192.0.2.2:6262"},
+		{"the command names another host", "started@ctrl2 5s; crashed@ctrl2 6s; " + addFails + "address=tls:ctrl3:6262", "ctrl3"},
+	} {
+		if got := operations(soleLeader+x.log, "subject"); got != x.want {
+			t.Errorf("%s: %q, want %q", x.name, got, x.want)
+		}
+	}
+}
