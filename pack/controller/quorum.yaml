@@ -245,6 +245,7 @@ diagnoses:
       {voter-count} {member-losses} Until a leader was elected, the cluster accepted no writes, such as new terminators.
     causes:
       - {id: not-parsed, if: {text: [not parsed]}}
+      - {id: few-voters, if: {known: loss.too-few-voters}}
     remedy:
       - restore: Start the controller, which restores quorum.
         command: '@start ziti-controller'
@@ -342,7 +343,7 @@ diagnoses:
       - prevent: >-
           To retire a voter, wait for a leader, run `ziti agent cluster remove <id>`, and only then stop the controller.
         if: {known: loss.all-stopped}
-        for: not resolved
+        for: [few-voters, not resolved]
       - prevent: If they failed together, move them to separate hosts, power supplies or networks.
         if: {unknown: [loss.merely-stopped, loss.candidates, loss.too-few-voters]}
         for: resolved
