@@ -41,7 +41,7 @@ func (s *Snapshot) currentFailure(st *Status) *failure {
 // lossOfLeader returns the line with which a member lost its leader, if more than an election keeps it from having one.
 func (s *Snapshot) lossOfLeader(st *Status) *event.Match {
 	campaign, found := st.member.campaignAt(s.At)
-	if !found || campaign.found {
+	if !found || campaign.found || campaign.hasSettledBy(s.At) { // an idle follower logs nothing more
 		return nil
 	}
 	if !s.excludesMinority && s.At.Sub(campaign.From) < minOutage {

@@ -89,6 +89,7 @@ func TestCutOffVoters(t *testing.T) {
 		{"a dial has timed out", []string{"unreachable@ctrl1 100s peer=ctrl3 why=timeout", "noise@ctrl1 130s"}, "ctrl3"},
 		{"an election has just begun", []string{"became-candidate@ctrl3 100s", "noise@ctrl3 101s"}, ""},
 		{"it keeps campaigning", []string{"became-candidate@ctrl3 100s 110s 5s"}, "ctrl3"},
+		{"it follows again, and is idle", []string{"became-candidate@ctrl3 100s", "became-follower@ctrl3 101s", "noise@ctrl1 200s"}, ""},
 		{"it was stopped", []string{"stopping@ctrl3 10s", late, "noise@ctrl1 105s"}, ""},
 	} {
 		var got []string
