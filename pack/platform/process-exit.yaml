@@ -511,10 +511,10 @@ diagnoses:
     headline: '{node} exited to load a Raft snapshot and has not restarted'
     kind: fault
     severity: error
-    summary: '{node} received a snapshot and exited, as it must in order to load one. Its log ends there.'
+    summary: '{node} exited, as it must to load a snapshot from the leader or an imported database. Its log ends there.'
     resolved-summary: >-
-      {node} received a snapshot and exited in order to load it. The exit status was 0, after which a unit with
-      `Restart=on-failure` does not restart.
+      {node} exited to load a snapshot from the leader or an imported database. The exit status was 0, after which a
+      unit with `Restart=on-failure` does not restart.
     cause: The exit status is 0, so a unit with `Restart=on-failure` does not start it again.
     remedy:
       - restore: Start the controller.
@@ -539,6 +539,7 @@ diagnoses:
         blame: [node]
         steps:
           - {see: fact:stayed-down, at: node, as: exit, where: {how: snapshot}}
+          - {maybe: initializing-from-bolt-db, at: node, within: {of: exit, from: -1m, to: 0s}}
           - absent: [fact:member-away, fact:quorum-lost, fact:quorum-unreachable] # those findings count it
             within: {of: exit, from: -10m, to: 1m}
 
