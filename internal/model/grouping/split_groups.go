@@ -35,9 +35,13 @@ func (g *logGroup) joinByRejection(s unionFind) {
 		if len(l.rejected) == 0 && len(l.attempted) == 0 {
 			continue
 		}
+
+		// Clusters can share addresses, so a log in the same directory goes before one in a neighboring directory.
+		wasAttempted := func(o *logSummary) bool { return textutil.Intersect(l.attempted, o.addresses) }
+		isInSameDir := slices.ContainsFunc(g.logs, func(o *logSummary) bool { return o.dir == l.dir && wasAttempted(o) })
 		for k, o := range g.logs {
-			triedToAdd := textutil.Intersect(l.attempted, o.addresses) && path.Dir(l.dir) == path.Dir(o.dir)
-			if triedToAdd || textutil.Intersect(l.rejected, o.clusters) {
+			isNear := o.dir == l.dir || !isInSameDir && path.Dir(l.dir) == path.Dir(o.dir)
+			if isNear && wasAttempted(o) || textutil.Intersect(l.rejected, o.clusters) {
 				s.union(i, k)
 			}
 		}
