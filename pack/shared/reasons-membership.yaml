@@ -4,7 +4,7 @@ version: 1
 
 reasons:
   - id: peer-address-unsupported
-    summary: the address is not in the format tls:host:port
+    summary: the controller's address is not in the format tls:host:port
     owner: operator
     texts:
       - unsupported peer address format # controller/raft/member.go
@@ -49,7 +49,7 @@ reasons:
         if: {unknown: live-cluster}
 
   - id: peer-address-not-retrieved
-    summary: cannot connect to the member in the command
+    summary: cannot connect to the cluster member in the command
     owner: network
     passing: true
     texts:
@@ -61,7 +61,7 @@ reasons:
       - investigate: Run `ziti agent cluster add` on a member instead, with the new controller's address. It prints the reason.
 
   - id: only-voter
-    summary: it is the only voter
+    summary: it is the cluster's only voter
     owner: operator
     texts:
       - need at least one voter in configuration # hashicorp/raft configuration.go
@@ -79,7 +79,7 @@ reasons:
         warning: writes pause for a few seconds during the election.
 
   - id: not-a-voter
-    summary: it is a non-voter
+    summary: that controller is a non-voter
     owner: operator
     texts:
       - is not a voting member # controller/raft/member.go
@@ -96,7 +96,7 @@ reasons:
         warning: one more voter can raise the number that quorum requires.
 
   - id: member-id-unknown
-    summary: no member has that ID
+    summary: no cluster member has that ID
     owner: operator
     texts:
       - no cluster node found with id # controller/raft/member.go
@@ -108,7 +108,7 @@ reasons:
         expect: the member, with true in its VOTER and CONNECTED columns.
 
   - id: transfer-timed-out
-    summary: that voter did not take over in time
+    summary: the next leader did not take over in time
     owner: target
     passing: true
     texts:
