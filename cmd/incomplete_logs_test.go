@@ -91,7 +91,8 @@ func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 // undetectableCuts lists the cuts that leave no trace of the fault in any log, with the reason.
 var undetectableCuts = map[string]string{
 	"database-locked-v2.0.3: without prod3-ctrl-second.log":            "only the second process logs the lock",
-	"never-joined-v2.0.3: without kyiv.log":                            "no other log mentions a controller that never joined",
+	"member-rebuilt: controller-01.log without 9.5s from 55% on":       "no other log shows the failed command",
+	"member-rebuilt: controller-01.log without 9.5s from 70% on":       "no other log shows the failed command",
 	"two-of-one-name-v1.1.15: oslo.log without 5.25s from 40% on":      "versions up to 1.3 log the joins nowhere else",
 	"frozen-follower-text-v2.0.3: oslo.log without 19.75s from 25% on": "only the leader logs the frozen follower",
 	"data-rolled-back: kyiv.log without the last third of its lines":   "the restart with older data is at the end of the log",

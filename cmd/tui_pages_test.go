@@ -33,7 +33,7 @@ func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	}
 	crowded := map[string]bool{
 		"all-moved-v2.0.3": true, "certificate-expired": true, "standalone-is-added-v1.5.4": true,
-		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true,
+		"never-joined-v2.0.3": true, "never-joined-v2.1.0-pre2": true, "disk-full": true,
 	}
 	seen := 0
 	for _, dir := range testscope.Sample(t, dirs, 8) {

@@ -84,6 +84,10 @@ func (c separateClusters) install(t *testing.T, in installedAs) string {
 			if c.ending == blocksVote && strings.Contains(line, "SyncSnapshotCommand") { // or its data would be kept
 				continue
 			}
+			if c.ending == blocksVote && node == c.keep && strings.Contains(line, "entering leader state") { // it is in use
+				line = `{"level":"info","msg":"accepted new router connection","routerId":"r1","time":"` + now[1] + `"}` + "\n" +
+					in.prefix + line
+			}
 			if c.version != "" {
 				line = version.ReplaceAllString(line, `"version":"`+c.version+`"`)
 			}
