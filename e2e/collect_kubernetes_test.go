@@ -315,8 +315,12 @@ func TestCollect_RealKubernetes(t *testing.T) {
 		waiting = waiting[:strings.LastIndex(waiting, "\n")+1]
 		c.addController(c.addNamespace("joining"), helmController{id: "ctrl2", log: waiting, state: running,
 			helper: "cluster-join", helperState: running, helperLog: "INFO: CLI agent is responsive\n" +
-				"cluster add failed: dial tcp: lookup ctrl1.example: no such host\n"})
-		c.collect(t, "-n", "joining").want(1, "cluster-add-command-failed", 1)
+				"cluster add failed: error dialing peer tls:ctrl1.example:6262: dial tcp: lookup ctrl1.example: no such host\n"})
+		got := c.collect(t, "-n", "joining")
+		got.want(1, "cluster-join-failed", 1)
+		if !strings.Contains(got.output, "ctrl2 failed to join") {
+			t.Error("the answer does not name the joining controller")
+		}
 	})
 
 	t.Run("different roots in two namespaces", func(t *testing.T) {

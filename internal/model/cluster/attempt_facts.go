@@ -186,7 +186,8 @@ func (raft *Raft) isAbandoned(op *operation) bool {
 // describeRoles returns the captures that say which controller did what, and where to repeat the command.
 func (raft *Raft) describeRoles(op *operation) []event.Field {
 	a := op.decisive()
-	writer := valueIf(!a.has(capture.Pasted), a.line.Node)
+	ranOnSubject := a.action == actionJoin && a.subject.node != nil
+	writer := valueIf(ranOnSubject || !a.has(capture.Pasted), a.line.Node)
 	contact := raft.partyOf("", a.line.Capture(capture.Via))
 	leaderThen := raft.leaderFor(op, a.line.At)
 

@@ -82,6 +82,7 @@ func TestOperations_NameWhoDialed(t *testing.T) {
 		{"an add on a 1.1 follower", "operation-failed@ctrl3 2 action=add address=tls:ctrl2:6262 direct=yes", "ctrl2 ctrl3 ctrl2"},
 		{"a follower's error names nobody", request + "operation-failed@ctrl3 2m5s action=add", "ctrl2 ctrl1 ctrl2"},
 		{"a join that times out", request + "operation-failed@ctrl2 2m5s action=join", "ctrl2 ctrl1 ctrl2"},
+		{"a join by a sidecar", "operation-failed@ctrl2 2 action=join pasted=yes via=tls:ctrl1:6262 forwarding=yes", "ctrl2 ctrl2 ctrl1"},
 		{"a join that reaches no member", "operation-failed@ctrl2 2 action=join via=tls:ctrl1:6262 forwarding=yes", "ctrl2 ctrl2 ctrl1"},
 	} {
 		if got := operations(soleLeader+ctrl2Waits+x.log, "subject", "dialer", "target"); got != x.want {
