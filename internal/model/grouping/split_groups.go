@@ -38,9 +38,9 @@ func (g *logGroup) joinByRejection(s unionFind) {
 
 		// Clusters can share addresses, so a log in the same directory goes before one in a neighboring directory.
 		wasAttempted := func(o *logSummary) bool { return textutil.Intersect(l.attempted, o.addresses) }
-		isInSameDir := slices.ContainsFunc(g.logs, func(o *logSummary) bool { return o.dir == l.dir && wasAttempted(o) })
+		isLocal := slices.ContainsFunc(g.logs, func(o *logSummary) bool { return o.dir == l.dir && wasAttempted(o) })
 		for k, o := range g.logs {
-			isNear := o.dir == l.dir || !isInSameDir && path.Dir(l.dir) == path.Dir(o.dir)
+			isNear := o.dir == l.dir || !isLocal && path.Dir(l.dir) == path.Dir(o.dir)
 			if isNear && wasAttempted(o) || textutil.Intersect(l.rejected, o.clusters) {
 				s.union(i, k)
 			}
