@@ -53,7 +53,11 @@ var raftCases = map[string]string{
 }
 
 func raftCase(name string, logs ...string) []string {
-	dir := filepath.Join("testdata", "raft", name)
+	return casePaths(filepath.Join("testdata", "raft", name), logs)
+}
+
+// casePaths returns the paths of the named logs in dir, or dir itself if none is named.
+func casePaths(dir string, logs []string) []string {
 	if len(logs) == 0 {
 		return []string{dir}
 	}

@@ -12,16 +12,7 @@ import (
 )
 
 func committedCase(name string, logs ...string) []string {
-	dir := filepath.Join("e2e", "testdata", "committed", name)
-	if len(logs) == 0 {
-		return []string{dir}
-	}
-
-	var paths []string
-	for _, log := range logs {
-		paths = append(paths, filepath.Join(dir, log+".log.gz"))
-	}
-	return paths
+	return casePaths(filepath.Join("e2e", "testdata", "committed", name), logs)
 }
 
 // answerOf returns the default answer on one line.
