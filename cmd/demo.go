@@ -14,9 +14,12 @@ import (
 	"zlog/parser"
 )
 
-// demoLogs is the embedded directory with the sample incident: logs from two real controllers that had each
-// bootstrapped a cluster and were then joined by mistake.
-const demoLogs = "testdata/logs/two-bootstrapped-join"
+// demoLogs is the embedded directory with the sample incident: logs from three real controllers, one of which had
+// bootstrapped its own cluster before it was added to the others'.
+const demoLogs = "testdata/demo"
+
+// demoDir stands for the sample logs in the demo's steps. The closing note says how to create it.
+const demoDir = "sample/"
 
 func demoCommand(e *env) *cobra.Command {
 	dir := ""
@@ -24,10 +27,10 @@ func demoCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "demo",
 		Short: "Analyze a sample incident",
-		Long: `Diagnose the built-in logs of two controllers that each bootstrapped a cluster and were then joined.
+		Long: `Diagnose the built-in logs of a controller that bootstrapped its own cluster and then joined another.
 Use --save to write the logs to a directory and try other commands on them.`,
 		Example: `  zlog demo
-  zlog demo --save incident/ && zlog timeline incident/`,
+  zlog demo --save sample/ && zlog timeline sample/`,
 		Args: cobra.NoArgs,
 	}
 	c.Flags().StringVar(&dir, "save", "", "`DIR` write the logs to this directory instead of diagnosing them")
@@ -63,10 +66,14 @@ Use --save to write the logs to a directory and try other commands on them.`,
 		if err := validateInstalledNodes(a.Installations, o.Result); err != nil {
 			return err
 		}
+
+		e.input = newGivenInput(cc, in, []string{demoDir})
 		if err := e.writeReports([]output{{format: "text"}}, o.Result); err != nil || e.quiet {
 			return err
 		}
-		fmt.Fprintln(e.err, "This was a sample incident. To diagnose your own logs, run: zlog PATH...")
+
+		fmt.Fprintln(e.err, "This was a sample incident. To get its logs, run: zlog demo --save "+demoDir)
+		fmt.Fprintln(e.err, "To diagnose your own logs, run: zlog PATH...")
 		return nil
 	}
 	return c

@@ -22,10 +22,11 @@ func TestGivenInput_StepsNameIt(t *testing.T) {
 	dir := savedDemo(t, "quokka; logs")
 	first := filepath.Join(dir, "ctrl1.log")
 	second := filepath.Join(dir, "ctrl2.log")
+	third := filepath.Join(dir, "ctrl3.log")
 	for want, args := range map[string][]string{
 		"'" + dir + "'":            {dir},
 		"'" + dir + "' --zone UTC": {"explain", "two-bootstrapped-clusters-joined", dir, "--zone", "UTC"},
-		"'" + dir + "/'":           {first, second},
+		"'" + dir + "/'":           {first, second, third},
 		"<logs>":                   {savedDemo(t, "it's $HOME")},
 	} {
 		if out, _, _ := zlog(t, "", args...); !strings.Contains(out, "zlog new-logs/ --after "+want+"\n") {
@@ -100,10 +101,10 @@ func TestGivenInput_RotatedLogsAreOnePattern(t *testing.T) {
 func TestGivenInput_AfterSelectsExactlyThePaths(t *testing.T) {
 	t.Parallel()
 	dir := savedDemo(t, "logs")
-	paths := []string{filepath.Join(dir, "ctrl1.log"), filepath.Join(dir, "ctrl2.log")}
+	paths := []string{filepath.Join(dir, "ctrl1.log"), filepath.Join(dir, "ctrl2.log"), filepath.Join(dir, "ctrl3.log")}
 	for _, c := range []struct{ added, want string }{
 		{"notes.txt", "--after '" + dir + "/*.log'"},
-		{"other.log", "--after " + paths[0] + " --after " + paths[1]},
+		{"other.log", "--after " + strings.Join(paths, " --after ")},
 	} {
 		must(t, os.WriteFile(filepath.Join(dir, c.added), nil, 0o600))
 		if got := afterFlags(paths, paths); got != c.want {

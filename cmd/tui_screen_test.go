@@ -133,11 +133,14 @@ func newTUIDriver(t testing.TB, l *loader.Loader, last tui.Update, opt tui.Optio
 // screenLogs returns the logs of a case in testdata/network, of a generated network, or else of a shared fixture.
 func screenLogs(t *testing.T, name string) []string {
 	t.Helper()
-	if logs, _ := filepath.Glob(filepath.Join("testdata", "network", name, "*.log")); len(logs) > 0 {
-		return logs
-	}
-	if logs, _ := filepath.Glob(filepath.Join(networkFixtures, name, "*.gz")); len(logs) > 0 {
-		return logs
+	for _, pattern := range []string{
+		filepath.Join("testdata", "network", name, "*.log"),
+		filepath.Join("..", "testdata", name, "*.log"),
+		filepath.Join(networkFixtures, name, "*.gz"),
+	} {
+		if logs, _ := filepath.Glob(pattern); len(logs) > 0 {
+			return logs
+		}
 	}
 	return fixtureLogs(t, name)
 }

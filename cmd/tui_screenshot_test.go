@@ -20,7 +20,7 @@ func TestTUI_DocScreenshots(t *testing.T) {
 		w, h       int
 		keys       []string
 	}{
-		{"answer.svg", "two-bootstrapped-join", 100, 30, nil},
+		{"answer.svg", "demo", 100, 30, nil},
 		{"incident.svg", "site-uplink-down", 100, 34, nil},
 		{"log.svg", "quorum-loss", 100, 30, []string{"enter"}},
 		{"time.svg", "quorum-loss", 100, 26, []string{"3"}},
