@@ -129,7 +129,7 @@ signatures:
         warning: if many devices have failed since a database restore, look for a newer backup before re-enrolling them.
         risky: true
       - case: the identity exists
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         with: {host: the device}
         risky: true
       - case: the identity was deliberately deleted
@@ -139,7 +139,7 @@ signatures:
         repair: Recreate it. It gets a new ID, so update any policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes|its role attributes} -o new.jwt
       - case: the identity was deleted by mistake
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         with: {host: the device}
     see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
@@ -296,7 +296,7 @@ signatures:
         warning: do not use `--re-enroll`, which immediately deletes the authenticator and prints no usable JWT.
         risky: true
       - case: you can access the device
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         with: {host: the device}
         risky: true
       - case: otherwise
@@ -373,7 +373,7 @@ signatures:
       - case: the identity still exists
         repair: Create a one-day enrollment token for it.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o new.jwt
-      - recipe: recipe-use-identity-token
+      - recipe: recipe-replace-identity
         with: {host: the device}
 
   - id: own-cas-not-refreshed

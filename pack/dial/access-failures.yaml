@@ -338,7 +338,7 @@ diagnoses:
         command: ziti edge create identity {dial.client|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: it was deleted by mistake
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         risky: true
       - case: otherwise
         check: Analyze the controller's log for the reason of the rejection.

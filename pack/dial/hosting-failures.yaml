@@ -724,7 +724,7 @@ diagnoses:
         command: ziti edge create identity {dial.host|the name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
         risky: true
       - case: it was deleted by mistake
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         with: {host: '{dial.host|the hosting tunneler}'}
         risky: true
       - case: otherwise

@@ -51,7 +51,7 @@ signatures:
       - case: many identities failed at once
         check: Rule out a database rollback or a changed auth policy before you enroll any again.
       - case: its certificate has expired or is not on record
-        recipe: recipe-enroll-identity
+        recipe: recipe-renew-identity
         with: {identity: '{.identity}'}
         for: not ext-jwt
     see-also: >-
@@ -169,7 +169,7 @@ signatures:
         for: not external-provider or controller-down or controller-unavailable
         risky: true
       - case: its certificate has expired or is not on record
-        recipe: recipe-enroll-identity
+        recipe: recipe-renew-identity
         with: {identity: '{.identity}'}
         for: not external-provider or controller-down or controller-unavailable
       - case: the controller is reachable and the client does not recover

@@ -39,7 +39,7 @@ signatures:
         with: {identity: '{.identity}'}
         risky: true
       - case: its certificate has expired or is not on record
-        recipe: recipe-enroll-identity
+        recipe: recipe-renew-identity
         with: {identity: '{.identity}'}
       - confirm: Confirm the fix by opening a new connection to one of the identity's services.
 

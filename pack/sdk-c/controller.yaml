@@ -275,7 +275,7 @@ signatures:
         for: [tls-fails, error-unknown]
         risky: true
       - case: only clients that were offline during a CA rotation fail
-        recipe: recipe-enroll-identity
+        recipe: recipe-renew-identity
         with: {identity: '{.identity}'}
     see-also: The server logs a matching handshake error at the same time.
 

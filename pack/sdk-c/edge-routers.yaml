@@ -237,7 +237,7 @@ signatures:
         command: '@log-recent ziti-router 1h | zlog'
         run-on: that router's host
       - case: the router reports an expired or invalid client certificate
-        recipe: recipe-enroll-identity
+        recipe: recipe-renew-identity
         with: {identity: '{.identity}'}
       - case: every router rejects it
         repair: Turn the identity off and on to re-authenticate.

@@ -189,7 +189,7 @@ signatures:
           this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
           expired certificate, the identity may be locked out.
       - case: the certificate has expired and authentication fails
-        recipe: recipe-enroll-identity
+        recipe: recipe-renew-identity
         with: {identity: '{.identity}'}
       - confirm: Confirm that the identity file has a new certificate.
         command: sudo jq -r '.id.cert | ltrimstr("pem:")' {.file|the full path of the identity file} | openssl x509 -noout -enddate
@@ -281,7 +281,7 @@ signatures:
         repair: Issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - case: a restart has already locked the identity out
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
       - confirm: Before any restart, confirm that the identity file was saved.
         command: sudo ls -l {.file|the full path of the identity file}
         expect: a new modification time.

@@ -18,6 +18,33 @@ recipes:
         expect: a `Services` list under the identity.
         run-on: '{host|the client}'
 
+  - id: recipe-renew-identity
+    title: Re-enroll an identity that a tunneler still has loaded
+    purpose: repair
+    summary: Give an identity a new key and certificate, and turn its old file off. It keeps its ID and policies.
+    requires:
+      - For an SDK application, enroll new.jwt with the ziti CLI instead of adding it to a tunneler.
+    steps:
+      - do: Issue a new enrollment token, valid for 30 minutes.
+        command: ziti edge create enrollment ott {identity|the identity name} -o new.jwt
+      - recipe: recipe-replace-identity
+        with: {host: '{host}'}
+      - confirm: Confirm that the identity has its services.
+        command: '@tunneler tunnel_status'
+        expect: a `Services` list under the identity.
+        run-on: '{host|the client}'
+
+  # Both files may be the same identity on the controller, so deleting the old one there would delete the new one too.
+  - id: recipe-replace-identity
+    title: Replace a tunneler's identity file
+    purpose: repair
+    steps:
+      - recipe: recipe-use-identity-token
+        with: {host: '{host}'}
+      - do: Once it works, turn the old identity off.
+        command: '@tunneler on_off_identity -i {.identity-file|its full path} -o f'
+        run-on: '{host|the client}'
+
   - id: recipe-use-identity-token
     title: Enroll a tunneler with a new token
     purpose: repair
@@ -55,7 +82,7 @@ recipes:
     steps:
       - do: Recreate the identity. Its ID is new, so also update any policy that named it directly.
         command: ziti edge create identity {identity|the identity name} -a "${ATTRIBUTES:?its role attributes}" -o new.jwt
-      - recipe: recipe-use-identity-token
+      - recipe: recipe-replace-identity
 
   - id: recipe-meet-posture-check
     title: Bring a device into compliance with a service's posture checks

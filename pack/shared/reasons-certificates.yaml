@@ -466,7 +466,7 @@ reasons:
         if: {except-for: [controller, router]}
         for: tls-fails
       - case: this client's certificate has expired or is from another CA
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         for: tls-fails
         if: {except-for: [controller, router]}
       - case: it is valid
@@ -513,7 +513,7 @@ reasons:
         if: {program: client}
         risky: true
       - case: the client's certificate is no longer valid
-        recipe: recipe-use-identity-token
+        recipe: recipe-replace-identity
         if: {program: client}
         risky: true
       - case: the controller's certificate has expired
