@@ -69,6 +69,7 @@ type answerBuilder struct {
 	m    *Model
 	w    int
 
+	inset         int  // the width of what will be put before each line, such as the bar of a procedure
 	unfoldedLines int  // the number of lines that only the user's unfolding has added
 	hidesStep     bool // the first step is not on the first screen until something is unfolded
 }

@@ -58,6 +58,7 @@ type answerItem struct {
 	inPlan           bool
 	procedure        []summary.Item // the steps that it unfolds into
 	instructionLines int            // the number of lines above the warning and the command
+	commandRows      map[int]bool   // by index, the lines of the command, with which nothing may share a row
 }
 
 // overallSummary returns the summary of the whole result. It is cached until the result changes.
@@ -220,14 +221,37 @@ func (p *answerPage) draw(m *Model, w, h int) []string {
 		return p.drawItems(m, w, h)
 	}
 	side := w - answerWidth(w) - 3
-	left := p.drawItems(m, w-side-3, h)
-	var right []string
-	if u := p.currentItem(); u != nil {
-		if id, ok := m.locate(u.source, u.line); ok {
-			right = m.explanation(id, side, h)
+	rows := p.drawItems(m, w-side-3, h)
+	u := p.currentItem()
+	if u == nil {
+		return rows
+	}
+	id, ok := m.locate(u.source, u.line)
+	if !ok {
+		return rows
+	}
+
+	rows = append(slices.Clone(rows), make([]string, h-len(rows))...)
+	from, to := p.rowsBetweenCommands(h)
+	copy(rows[from:], m.joinColumns(rows[from:to], w-side-3, m.explanation(id, side, to-from), side, to-from))
+	return rows
+}
+
+// rowsBetweenCommands returns the range of the h visible rows around the cursor that have no command.
+func (p *answerPage) rowsBetweenCommands(h int) (from, to int) {
+	row := -p.top
+	for i, u := range p.items {
+		for k := range u.lines {
+			if u.commandRows[k] && row >= 0 && row < h {
+				if i > p.cur {
+					return from, row
+				}
+				from = row + 1
+			}
+			row++
 		}
 	}
-	return m.joinColumns(left, w-side-3, right, side, h)
+	return from, h
 }
 
 // answerWidth returns the width of the items on a screen of w cells.
@@ -243,13 +267,9 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 	var lines []string
 	var unitAt []int // item index of each line
 	for i, u := range p.items {
-		for k, l := range u.lines {
-			if here := i == p.cur && u.key != ""; here && k > 0 && u.source == "" {
-				l = m.symbols.cursor + truncate(l, w-1) // keep the colors of a step's command and warning
-			} else {
-				l = m.renderRow(l, here, w)
-			}
-			lines, unitAt = append(lines, l), append(unitAt, i)
+		for k := range u.lines {
+			lines = append(lines, u.renderLine(m, k, i == p.cur && u.key != "", w))
+			unitAt = append(unitAt, i)
 		}
 	}
 	p.resize(len(lines), h)
@@ -276,6 +296,21 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 			m.styles.dim.Render(" "+m.symbols.downArrow+" "+plural(below+1, "more line")))
 	}
 	return out
+}
+
+// renderLine draws line k of the item in a row of w cells.
+func (i *answerItem) renderLine(m *Model, k int, selected bool, w int) string {
+	line := i.lines[k]
+	switch {
+	case i.commandRows[k]:
+		if rest, hasMargin := strings.CutPrefix(line, " "); selected && hasMargin {
+			return m.styles.cursor.Render(" ") + rest // the usual symbol would be pasted with the command
+		}
+		return line
+	case selected && k > 0 && i.source == "":
+		return m.symbols.cursor + truncate(line, w-1) // keep the color of a step's warning
+	}
+	return m.renderRow(line, selected, w)
 }
 
 // click selects item i, or opens it if it is already selected.

@@ -42,13 +42,15 @@ func (b *answerBuilder) addProcedure(parent answerItem) {
 	}
 	// The bar tells these steps from those of the plan once their parent has scrolled away.
 	bar := indent + b.m.styles.dim.Render(b.m.symbols.verticalBar) + " "
-	inner := &answerBuilder{m: b.m, w: b.w - width(bar)}
+	inner := &answerBuilder{m: b.m, w: b.w - width(bar), inset: width(bar)}
 	for i, step := range parent.procedure {
 		u := inner.stepItem(step, step.Margin(len(strconv.Itoa(count))))
 		u.key, u.parent = fmt.Sprint(parent.key, ".", i), parent.key
 		u.ignorePattern, u.inPlan = parent.ignorePattern, true
 		for k := range u.lines {
-			u.lines[k] = bar + u.lines[k]
+			if !u.commandRows[k] {
+				u.lines[k] = bar + u.lines[k]
+			}
 		}
 		b.add(u)
 	}
@@ -82,17 +84,34 @@ func (b *answerBuilder) stepItem(step summary.Item, lead string) answerItem {
 		}
 		b.appendWrapped(&u, indent, "Warning: "+step.Warning, style.Render)
 	}
-	b.appendCode(&u, indent, step.Command)
+	b.appendCommand(&u, indent, step)
 	if step.Write != "" {
 		b.appendWrapped(&u, indent, "Write:", b.m.styles.plain.Render)
-		b.appendCode(&u, indent, step.Write)
+		b.appendFileLines(&u, indent, step.Write)
 	}
 	b.appendWrapped(&u, indent, step.Check, b.m.styles.plain.Render)
 	return u
 }
 
-// appendCode appends a command or the lines of a file to u. It keeps their indentation, and truncates nothing.
-func (b *answerBuilder) appendCode(u *answerItem, indent, code string) {
+// appendCommand appends the command of a step to u, as whole rows of the screen.
+func (b *answerBuilder) appendCommand(u *answerItem, indent string, step summary.Item) {
+	const cursorWidth, commandIndent = 1, 2
+	wrapper := commandWrapper{
+		margin:     cursorWidth + b.inset + len(indent) + commandIndent,
+		w:          b.inset + b.w,
+		powerShell: step.InPowerShell,
+	}
+
+	u.commandRows = map[int]bool{}
+	for _, row := range wrapper.wrap(step.Command) {
+		text := strings.TrimLeft(row, " ")
+		u.commandRows[len(u.lines)] = true
+		u.lines = append(u.lines, row[:len(row)-len(text)]+b.m.styles.command.Render(text))
+	}
+}
+
+// appendFileLines appends the lines of a file to u. It keeps their indentation, and truncates nothing.
+func (b *answerBuilder) appendFileLines(u *answerItem, indent, code string) {
 	for line := range strings.Lines(code) {
 		text := strings.TrimLeft(line, " ")
 		margin := indent + "  " + line[:len(line)-len(text)]

@@ -21,7 +21,7 @@ func TestCopyCommand_ShowsItWithItsWarning(t *testing.T) {
 			if got := s.onlyFileContent(); !strings.HasSuffix(got, "\nziti rebuild\n") {
 				t.Errorf("%s copied %q", keys, got)
 			}
-			if !strings.Contains(s.text(), "▌   Warning: data may be lost.\n▌     ziti rebuild") {
+			if !strings.Contains(s.text(), "▌   Warning: data may be lost.\n      ziti rebuild") {
 				t.Errorf("%s does not show the warning and the command:\n%s", keys, s.text())
 			}
 		}

@@ -5,26 +5,42 @@ import (
 	"strings"
 )
 
-// Unquoted yields the index of each byte of command that is outside quotes and command substitutions, and not escaped.
-func Unquoted(command string) iter.Seq[int] {
-	return func(yield func(int) bool) {
+// Enclosed yields the index of each byte of command that is not escaped, with the character that closes the innermost
+// quotes or command substitution before it. That is 0 outside them. The parenthesis of $( is skipped.
+func Enclosed(command string) iter.Seq2[int, byte] {
+	return func(yield func(int, byte) bool) {
 		var open []byte // the characters that close what is open, innermost last
 		for i := 0; i < len(command); i++ {
-			c, inner := command[i], byte(0)
+			var inner byte
 			if len(open) > 0 {
 				inner = open[len(open)-1]
 			}
-			switch {
+			if !yield(i, inner) {
+				return
+			}
+
+			switch c := command[i]; {
 			case c == inner && len(open) > 0:
 				open = open[:len(open)-1]
 			case inner == '\'':
 			case c == '\\':
 				i++
-			case c == '$' && strings.HasPrefix(command[i+1:], "("):
-				open, i = append(open, ')'), i+1
+			case strings.HasPrefix(command[i:], "$("):
+				open = append(open, ')')
+				i++
 			case c == '`', c == '"', c == '\'' && inner != '"':
 				open = append(open, c)
-			case inner == 0 && !yield(i):
+			}
+		}
+	}
+}
+
+// Unquoted yields the index of each byte of command that is outside quotes and command substitutions, and not escaped.
+func Unquoted(command string) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for i, inner := range Enclosed(command) {
+			opens := strings.IndexByte("\\`\"'", command[i]) >= 0 || strings.HasPrefix(command[i:], "$(")
+			if inner == 0 && !opens && !yield(i) {
 				return
 			}
 		}

@@ -244,11 +244,14 @@ func (s Step) Paste() string {
 		}
 		return r
 	}, strings.Join(notes, "; "))
-	if strings.Contains(s.Machine, "PowerShell") { // it has no ":", and a comment is safe there
+	if s.InPowerShell() { // it has no ":", and a comment is safe there
 		return "# " + note + "\n" + s.Command
 	}
 	return ": '" + note + "'\n" + s.Command
 }
+
+// InPowerShell reports whether the command is for PowerShell, and not for a POSIX shell.
+func (s Step) InPowerShell() bool { return strings.Contains(s.Machine, "PowerShell") }
 
 // IsLastResort reports whether only the full procedure has the step, while a summary refers to it.
 func (s Step) IsLastResort() bool { return s.Recipe == nil && s.Summary != "" }

@@ -42,6 +42,8 @@ type Item struct {
 	Check     string // a labeled sentence: how to check a cause, or what output to expect
 	Write     string // lines to put in a file
 
+	InPowerShell bool // Command is not for a POSIX shell
+
 	Number      int  // of a step, or of the choice that it is part of
 	Alternative int  // its position in that choice, from 1
 	Continues   bool // it has the same number and letter as the previous step

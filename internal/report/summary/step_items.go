@@ -67,7 +67,7 @@ func stepItem(s diagnosis.Step) Item {
 	s.Command = rules.LayOutCommand(s.Command)
 	return Item{
 		Text: EnsurePeriod(s.Instruction()), Warning: EnsurePeriod(s.Danger), Command: s.Command, Paste: s.Paste(),
-		Write: s.Write, Check: labeled("Expect", s.Expect),
+		Write: s.Write, Check: labeled("Expect", s.Expect), InPowerShell: s.InPowerShell(),
 	}
 }
 
