@@ -121,7 +121,21 @@ func (r *Retries) exceedsNoise(e *Outage) bool {
 func (r *Retries) exceedsRate(*Outage) bool { return r.RateOnly }
 
 // exceedsLimit reports whether e lasted too long. Time in which the program was stopped or asleep does not count.
-func (r *Retries) exceedsLimit(e *Outage) bool { return r.runningTime(e) > r.Limit }
+func (r *Retries) exceedsLimit(e *Outage) bool {
+	return r.runningTime(e) > r.Limit || r.keptRetrying(e)
+}
+
+// keptRetrying reports whether a client logged one failed API request after another for over five minutes. A longer
+// limit on a line that is logged once allows for a late success line, and not for further failures.
+func (r *Retries) keptRetrying(e *Outage) bool {
+	if !r.Once || !r.IsAPI || !r.backsOffAtRandom() || e.Last.Sub(e.From) <= DefaultLimit {
+		return false
+	}
+
+	return slices.ContainsFunc(SplitAtGaps(FailuresAt(Attempts(e.Lines)), SDKBackoff), func(run []Outage) bool {
+		return run[len(run)-1].Last.Sub(run[0].From) > DefaultLimit
+	})
+}
 
 // isPartOfSustained reports whether e is this node's share of a period in which dials kept failing.
 func (r *Retries) isPartOfSustained(e *Outage) bool {

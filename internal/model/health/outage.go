@@ -37,6 +37,9 @@ func (e Ending) IsRecovery() bool { return e == Success || e == PeerSuccess || e
 const (
 	// RetryGap is the longest pause between two retries of the same failure.
 	RetryGap = 2 * time.Minute
+	// SDKBackoff is the longest pause between two attempts of a client to authenticate or to reach an edge router. The C
+	// SDK 1.18.7 waits for a random time of up to 160 seconds (legacy_auth.c, channel.c), and the attempt can time out.
+	SDKBackoff = 160*time.Second + 20*time.Second
 	// DemandPatience is how long a failure that depends on demand must be absent before it is considered over.
 	DemandPatience = time.Hour
 	// backoffGap replaces RetryGap for retries that slow down gradually. OpenZiti backs off to five minutes.
@@ -56,6 +59,7 @@ type Track struct {
 
 	OnDemand      bool // the operation happens only at a client's request
 	NeverSucceeds bool // the log has no success line about any subject
+	LogsRecovery  bool // a line would show a recovery, so a restart without one is no end
 }
 
 // Outages groups failures, which must be in order of their start, into outages. The last outage is left
@@ -149,13 +153,25 @@ func (b *Track) tryEnd(e *Outage, next time.Time, pause time.Duration) bool {
 		return false
 	case repeats && silence <= backoffGap && silence <= 3*pause:
 		return false
-	case b.Asleep != nil && silence > event.Unrelated && silence-b.Asleep(e.Last, next) <= b.Gap:
+	case b.wasIdle(e.Last, next):
 		return false
 	default:
 		e.Until = e.Last
 		e.End = Silence
 	}
 	return true
+}
+
+// wasIdle reports whether two failures are apart only because the program did not run: it was being restarted, or its
+// host slept for hours.
+func (b *Track) wasIdle(last, next time.Time) bool {
+	silence := next.Sub(last)
+	mayBeRestart := b.LogsRecovery && silence <= event.Related
+	if b.Asleep == nil || !mayBeRestart && silence <= event.Unrelated {
+		return false
+	}
+
+	return silence-b.Asleep(last, next) <= b.Gap
 }
 
 // FirstBetween returns the first of the sorted times in [from, to). A zero to means no upper bound.

@@ -51,6 +51,7 @@ type Policy struct {
 	Once     bool          // the program logs the failure once, and not for each retry
 	OnDemand bool          // the operation happens only at a client's request
 	Provable bool          // the program logs a success line after every recovery of an on-demand operation
+	Recovers bool          // some line is known to show that the operation works again
 	Granted  bool          // the failure is a loss of access to a service, which continues while the host sleeps
 
 	IsDial    bool // the operation is a dial
@@ -260,12 +261,21 @@ func (r *Retries) runningTime(e *Outage) time.Duration {
 	return to.Sub(e.From) - r.Log.idleBetween(e.From, to)
 }
 
+// backsOffAtRandom reports whether the failures are a client's own retries, which a success line would end. Any pause
+// up to SDKBackoff may then follow a short one.
+func (r *Retries) backsOffAtRandom() bool {
+	return r.Log.SilentWhenWell && !r.OnDemand && !r.IsDial && r.Recovers && !r.Log.HidesSuccesses
+}
+
 // track returns what can end the failures of any subject.
 func (r *Retries) track() *Track {
 	t := &Track{
 		End: r.Log.End, Limit: r.Limit, OnDemand: r.OnDemand, NeverSucceeds: r.NeverSucceeds, Wakings: r.Log.Wakings,
+		LogsRecovery: r.Recovers && !r.Log.HidesSuccesses,
 	}
 	switch {
+	case !r.Once && r.backsOffAtRandom():
+		t.Gap = SDKBackoff
 	case !r.Once:
 		t.Gap = RetryGap
 	case !r.IsControl || t.NeverSucceeds: // the new process would log the router's reconnect

@@ -6,6 +6,8 @@ import (
 	"sort"
 	"time"
 
+	"zlog/internal/base/generic"
+	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
 	"zlog/internal/data/event/fact"
 	"zlog/internal/model/health"
@@ -39,7 +41,9 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 			case d.Rule.Layer == rules.LinkLayer:
 				x.events = append(x.events, around(o.From.Time, o.From.Time))
 			case o.End().Sub(o.From.Time) <= maxSideEffect && j.isTolerable(o.From.Time, o.End()):
-				x.events = append(x.events, around(o.From.Time, o.End()))
+				for _, part := range activeParts(d, o) {
+					x.events = append(x.events, around(part.From, part.Last))
+				}
 			}
 		}
 	}
@@ -57,6 +61,22 @@ func newExpectedEventWindows(j *judge, found []*finding.Judged) *expectedEventWi
 		x.restarts[f.Node] = append(all, v)
 	}
 	return x
+}
+
+// activeParts returns the periods of an occurrence of the transient finding d that can cause failures. Several restarts
+// are one occurrence, but between two of them everything works again as soon as the peers have reconnected.
+func activeParts(d *finding.Judged, o diagnosis.Occurrence) (parts []health.Outage) {
+	restarts := generic.Filter(d.Facts(), func(f *event.Match) bool {
+		return f.Signature == fact.Restart.ID && o.Overlaps(f.At, f.LastAt)
+	})
+	if len(restarts) < 2 {
+		return []health.Outage{{From: o.From.Time, Last: o.End()}}
+	}
+
+	for _, series := range health.SplitAtGaps(health.Failures(restarts), health.SDKBackoff) {
+		parts = append(parts, health.Merge(series))
+	}
+	return parts
 }
 
 // isTolerable reports whether a planned event in a period excuses the failures during it. The event must be brief, or

@@ -112,6 +112,7 @@ func (j *judge) retries(p *retryPolicy, ms []*event.Match) health.Retries {
 		Policy: p.Policy, Log: j.logOf(node), Lines: ms, NeverSucceeds: len(j.Times(p.success, nil)[node]) == 0,
 		Sustained: p.sustained, Isolated: p.isolated, Stray: p.stray, Dials: j.Dials,
 	}
+	r.Recovers = len(p.success) > 0
 	if p.IsAPI {
 		r.Hosted = j.hostedOutages(node)
 	}

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/base/generic"
 	"zlog/internal/data/diagnosis"
 	"zlog/internal/data/event"
+	"zlog/internal/data/event/fact"
 	"zlog/internal/model/process"
 	"zlog/internal/pipeline/decide/finding"
 	"zlog/rules"
@@ -15,15 +16,20 @@ import (
 
 // causesLoop holds if effect reports some restart loops, and the signature cause says why the processes of each exit.
 func causesLoop(cause, effect *finding.Linked) bool {
-	if !effect.IsBareLoop() || cause.Conditional {
+	if !effect.IsBareLoop() && !isSilentLoop(effect) || cause.Conditional {
 		return false
 	}
 	loops := loopsEndedBy(cause, cause.Lines)
-	return len(loops) > 0 && generic.Every(effect.Facts(), func(fact *event.Match) bool {
-		return slices.ContainsFunc(loops[fact.Node], func(loop *process.CrashLoop) bool {
-			return !fact.At.After(loop.Last) && !fact.LastAt.Before(loop.From)
+	return len(loops) > 0 && generic.Every(effect.Facts(), func(turn *event.Match) bool {
+		return slices.ContainsFunc(loops[turn.Node], func(loop *process.CrashLoop) bool {
+			return !turn.At.After(loop.Last) && !turn.LastAt.Before(loop.From)
 		})
 	})
+}
+
+// isSilentLoop reports whether c says only that some processes kept exiting without a message.
+func isSilentLoop(c *finding.Linked) bool {
+	return c.Best != nil && len(c.Best.Evidence) == 1 && c.Best.Evidence[0].Signature == fact.SilentLoop.ID
 }
 
 // endsProcess reports whether one of some lines of c is the reason for a crash, in a loop or not.
@@ -45,7 +51,7 @@ func endsProcess(c *finding.Linked, lines []*event.Match) bool {
 }
 
 // loopsEndedBy returns, by node, the crash loops whose last exit has its reason among some lines of c. That is the line
-// of the exit itself, or a critical error at the same moment.
+// of the exit itself, or at the same moment a critical error or one about the process itself.
 func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process.CrashLoop {
 	if c.Kind != finding.Signature || c.Symptom {
 		return nil
@@ -53,7 +59,8 @@ func loopsEndedBy(c *finding.Linked, lines []*event.Match) map[string][]*process
 	loops := map[string][]*process.CrashLoop{}
 	for _, m := range lines {
 		loop := c.Scope.History.PeriodsOf(m.Node).At(m.LastAt).Loop()
-		isFatal := m.Level == event.LevelFatal || c.Signature.Severity == diagnosis.Critical
+		isOwnError := m.Level == event.LevelError && c.Scope.Rules.EndsWithProcess(c.Signature)
+		isFatal := m.Level == event.LevelFatal || c.Signature.Severity == diagnosis.Critical || isOwnError
 		if loop != nil && isAtLastExit(m, loop, isFatal) {
 			loops[m.Node] = append(loops[m.Node], loop)
 		}
