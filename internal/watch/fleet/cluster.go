@@ -64,9 +64,20 @@ func (c *Cluster) setError(message string) {
 
 // summarize fills in c from its result, which is too large to keep for every cluster.
 func (c *Cluster) summarize(r *diagnosis.Result) {
-	c.Verdict, c.metrics = r.Verdict, prometheus.MetricsOf(r)
-	s := summary.ForResult(r)
-	c.mark, c.Headline, c.Status = s.Status, s.Headline, s.Subtitle
+	c.Verdict = r.Verdict
+	c.metrics = prometheus.MetricsOf(r)
+
+	answer := summary.ForResult(r)
+	c.mark = answer.Status
+	c.Headline = answer.Headline
+	c.Status = answer.Subtitle
+	if d := answer.Finding; d != nil {
+		c.RootCause = d.ID
+		c.Title = d.Title
+		c.Severity = d.Severity
+		c.Since = d.First
+	}
+
 	findings := summary.Findings(r)
 	for _, d := range findings {
 		c.findings = append(c.findings, d.ID)
@@ -74,17 +85,12 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 			c.findings = append(c.findings, d.ID+serviceSeparator+service)
 		}
 	}
-	if d := s.Finding; d != nil {
-		c.RootCause, c.Title, c.Severity, c.Since = d.ID, d.Title, d.Severity, d.First
-	}
 	if len(findings) > 1 {
-		s = summary.ForFinding(r, findings[0])
-		c.Headline, c.Status = s.Headline, s.Subtitle+" · "+textutil.Count(
-			len(findings)-1,
-			"more finding",
-			"more findings",
-		)
+		first := summary.ForFinding(r, findings[0])
+		c.Headline = first.Headline
+		c.Status = first.Subtitle + " · " + textutil.Count(len(findings)-1, "more finding", "more findings")
 	}
+
 	for i := range r.Nodes {
 		c.Nodes = append(c.Nodes, r.Nodes[i].Name)
 	}
@@ -93,6 +99,7 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 		c.Stored += r.Sources[i].Stored
 		c.setError(r.Sources[i].Error)
 	}
+
 	for _, u := range r.NotAssessable {
 		if u.IsLimitation() {
 			c.Limits = append(c.Limits, u.ID)
@@ -100,6 +107,7 @@ func (c *Cluster) summarize(r *diagnosis.Result) {
 	}
 	slices.Sort(c.Limits)
 	c.Limits = slices.Compact(c.Limits)
+
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
 		if c.Worst == "" || d.Severity.Rank() > c.Worst.Rank() {

@@ -40,17 +40,20 @@ func Diagnose(ctx context.Context, opt Options) ([]Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	span := opt.Query.Span
 	names = slices.DeleteFunc(names, func(name string) bool {
 		a := activity[name]
 		idle := a != nil && a.Last.Before(span.From) && !a.Silent(span.To)
 		return idle || !opt.Shard.Contains(name)
 	})
+
 	clusters := make([]Cluster, len(names))
 	slots := make(chan struct{}, workers)
 	var wg sync.WaitGroup
 	for i, name := range names {
-		c, a := &clusters[i], activity[name]
+		c := &clusters[i]
+		a := activity[name]
 		*c = newCluster(name)
 		if a.Silent(span.To) {
 			c.markSilent(a.Last)
@@ -58,6 +61,7 @@ func Diagnose(ctx context.Context, opt Options) ([]Cluster, error) {
 				continue // there is nothing to analyze
 			}
 		}
+
 		slots <- struct{}{}
 		wg.Go(func() {
 			defer func() { <-slots }()
@@ -67,6 +71,7 @@ func Diagnose(ctx context.Context, opt Options) ([]Cluster, error) {
 		})
 	}
 	wg.Wait()
+
 	slices.SortStableFunc(clusters, func(a, b Cluster) int { return cmp.Compare(a.rank(), b.rank()) })
 	return clusters, ctx.Err()
 }
@@ -88,7 +93,9 @@ func (opt *Options) discover(ctx context.Context) ([]string, map[string]*logstor
 			"%s has no logs with the labels %q and %q from %s; check --cluster-label, --node-label and --since",
 			q.URL, opt.ClusterLabel, q.Label, q.Span)
 	}
-	opt.Query.Label, q.Label = q.Label, opt.ClusterLabel
+
+	opt.Query.Label = q.Label
+	q.Label = opt.ClusterLabel
 	width := max(time.Minute, q.Span.To.Sub(q.Span.From)/activityBuckets).Truncate(time.Minute)
 	buckets, err := logstore.Histogram(ctx, q.Store, q.Selection, width)
 	return names, logstore.ActivityByNode(buckets), err
@@ -96,17 +103,21 @@ func (opt *Options) discover(ctx context.Context) ([]string, map[string]*logstor
 
 // analyze downloads and diagnoses the logs of c.
 func (opt *Options) analyze(ctx context.Context, c *Cluster) error {
-	q, load, a := opt.Query, opt.Load, *opt.Analysis
-	q.Query = q.Store.AddFilter(q.Query, opt.ClusterLabel, c.Name)
-	q.Warn = nil // gaps are reported in c.Error
-	load.Temp = &fileio.TempFiles{}
-	defer load.Temp.RemoveAll()
-	logs, err := logstore.Load(ctx, &q, load)
+	query := opt.Query
+	loadOptions := opt.Load
+	analyzer := *opt.Analysis
+	query.Query = query.Store.AddFilter(query.Query, opt.ClusterLabel, c.Name)
+	query.Warn = nil // gaps are reported in c.Error
+	loadOptions.Temp = &fileio.TempFiles{}
+	defer loadOptions.Temp.RemoveAll()
+
+	logs, err := logstore.Load(ctx, &query, loadOptions)
 	if err != nil {
 		return err
 	}
-	logs.Attach(&a)
-	outcome, err := a.Analyze(ctx, logs.Sources, nil)
+
+	logs.Attach(&analyzer)
+	outcome, err := analyzer.Analyze(ctx, logs.Sources, nil)
 	if err != nil {
 		return err
 	}

@@ -37,6 +37,7 @@ func WriteText(w io.Writer, clusters []Cluster) error {
 		}
 		nameWidth = max(nameWidth, textutil.Width(name))
 	}
+
 	var b bytes.Buffer
 	fmt.Fprintln(&b, headline(problems, unknown))
 	for i := range clusters {
@@ -68,17 +69,20 @@ func (c *Cluster) writeText(b *bytes.Buffer, nameWidth int) {
 	symbol := symbols[summary.StatusInconclusive]
 	var lines []string
 	if c.Headline != "" && c.mark != summary.StatusHealthy {
-		symbol, lines = symbols[c.mark], []string{c.Headline, c.Status}
+		symbol = symbols[c.mark]
+		lines = []string{c.Headline, c.Status}
 	}
 	if c.Silent != nil {
 		since := c.Silent.UTC().Format("2 Jan 15:04:05")
 		lines = append(lines, "No logs since "+since+". Check the nodes and the log collector.")
 	}
+
 	name := textutil.Escape(c.Name)
 	for _, line := range append(lines, c.Error) {
 		if line != "" {
 			fmt.Fprintf(b, "%s %s  %s\n", symbol, textutil.Pad(name, nameWidth), textutil.Escape(line))
-			symbol, name = " ", ""
+			symbol = " "
+			name = ""
 		}
 	}
 }
@@ -87,9 +91,12 @@ func (c *Cluster) writeText(b *bytes.Buffer, nameWidth int) {
 func WritePrometheus(w io.Writer, clusters []Cluster) error {
 	metrics := make([]prometheus.Metrics, len(clusters))
 	for i := range clusters {
-		c, m := &clusters[i], &metrics[i]
+		c := &clusters[i]
+		m := &metrics[i]
 		*m = c.metrics
-		m.Cluster, m.Verdict, m.Silent = c.Name, c.Verdict, c.Silent != nil
+		m.Cluster = c.Name
+		m.Verdict = c.Verdict
+		m.Silent = c.Silent != nil
 		if c.Error != "" {
 			m.SourceErrors = max(m.SourceErrors, 1)
 		}

@@ -68,7 +68,8 @@ func (s *State) MarkNew(clusters []Cluster, allIDs func(id string) []string) []C
 // records reports whether a rule was reported for a cluster and, unless it is "", for a service. Earlier versions
 // recorded no services, so their entries stand for all.
 func (s *State) records(cluster, id, service string) bool {
-	known, prefix := s.Clusters[cluster], id+serviceSeparator
+	known := s.Clusters[cluster]
+	prefix := id + serviceSeparator
 	if service != "" && slices.ContainsFunc(known, func(c string) bool { return strings.HasPrefix(c, prefix) }) {
 		return slices.Contains(known, prefix+service)
 	}
@@ -93,6 +94,7 @@ func (s *State) Save(name string, clusters []Cluster) error {
 			next.Clusters[c.Name] = ids
 		}
 	}
+
 	data, err := json.MarshalIndent(next, "", "  ")
 	if err != nil {
 		return err

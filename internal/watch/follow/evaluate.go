@@ -16,17 +16,22 @@ const minRecoveryDuration = 5 * time.Second
 // this one took, which limits evaluation to a third of a CPU.
 func (s *Session) evaluate() {
 	start := time.Now()
-	s.newMatches, s.evaluatedLogTime = 0, s.logTime
+	s.newMatches = 0
+	s.evaluatedLogTime = s.logTime
 	result := s.diagnose().Result
+
 	if s.finished {
 		confirmAll(result.Diagnoses)
 	}
-	s.ledger.laggingSince, s.ledger.logTime = time.Time{}, s.logTime
+
+	s.ledger.laggingSince = time.Time{}
+	s.ledger.logTime = s.logTime
 	if isLive := !s.evaluatedAt.IsZero() && !s.stopping; isLive {
 		s.ledger.laggingSince = laggingSince(result.Sources)
 	}
 	events, recheckAfter := s.ledger.Observe(result.Diagnoses, s.resolution, start)
 	s.recheckAfter = recheckAfter
+
 	if s.cfg.Observe != nil {
 		s.cfg.Observe(result)
 	}
@@ -34,8 +39,10 @@ func (s *Session) evaluate() {
 		s.refreshedAt = start
 		s.warnOnChange("refresh metrics", s.cfg.Refresh(result))
 	}
+
 	s.deliver(events)
 	s.reading.TrimMatches(s.ledger.CitedLines())
+
 	s.evaluatedAt = time.Now()
 	if len(events) > 0 {
 		s.save()
@@ -59,6 +66,7 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 	case d.Status != diagnosis.Resolved || s.logTime.Sub(d.Until.Time) < minRecoveryDuration:
 		return ""
 	}
+
 	recovered := recoveredAt(d.Until)
 	for i := range d.Evidence {
 		if e := &d.Evidence[i]; e.Time.Equal(d.Until.Time) && e.Source != "" {
@@ -86,7 +94,8 @@ func (s *Session) deliver(events []Event) {
 // printPendingEvents prints pending events until Print fails.
 func (s *Session) printPendingEvents() {
 	for len(s.unprinted) > 0 && s.printErr == nil {
-		if s.printErr = s.cfg.Print(s.unprinted[0]); s.printErr == nil {
+		s.printErr = s.cfg.Print(s.unprinted[0])
+		if s.printErr == nil {
 			s.unprinted = s.unprinted[1:]
 		}
 	}

@@ -65,6 +65,7 @@ func openFile(name string) (*File, error) {
 	if !info.Mode().IsRegular() {
 		return nil, errors.New("open " + name + ": no longer a regular file")
 	}
+
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, err
@@ -73,11 +74,12 @@ func openFile(name string) (*File, error) {
 		f.Close()
 		return nil, errors.Join(err, errors.New("open "+name+": no longer a regular file"))
 	}
-	x := &File{Name: name, f: f, Info: info, cleanPath: filepath.Clean(name)}
-	if x.realPath, err = filepath.EvalSymlinks(name); err != nil {
-		x.realPath = x.cleanPath
+
+	file := &File{Name: name, f: f, Info: info, cleanPath: filepath.Clean(name)}
+	if file.realPath, err = filepath.EvalSymlinks(name); err != nil {
+		file.realPath = file.cleanPath
 	}
-	return x, nil
+	return file, nil
 }
 
 // start begins following the named file. If fresh is set, meaning that the file appeared after startup, it is skipped
@@ -87,24 +89,26 @@ func (f *Follower) start(name string, fresh bool) {
 		f.reportError(name, errors.New(name+": not followed, because the limit of 4,096 files has been reached"))
 		return
 	}
-	x, err := openFile(name)
+
+	file, err := openFile(name)
 	if err != nil {
 		if !errors.Is(err, fs.ErrNotExist) {
 			f.reportError(name, err)
 		}
 		return
 	}
-	if fresh && f.isFollowedUnderOtherName(x) {
-		x.close()
+	if fresh && f.isFollowedUnderOtherName(file) {
+		file.close()
 		f.waiting[filepath.Clean(name)] = true
 		return
 	}
+
 	delete(f.lastError, name)
-	f.files[name] = x
-	f.watcher.add(filepath.Dir(x.realPath))
-	x.Offset = max(0, min(f.sink.Open(x), x.Info.Size()))
-	if x.Offset > 0 {
-		x.Head = x.Peek(int(min(x.Offset, HeadSize)))
+	f.files[name] = file
+	f.watcher.add(filepath.Dir(file.realPath))
+	file.Offset = max(0, min(f.sink.Open(file), file.Info.Size()))
+	if file.Offset > 0 {
+		file.Head = file.Peek(int(min(file.Offset, HeadSize)))
 	}
 	f.dirty[name] = true
 }
@@ -113,36 +117,41 @@ func (f *Follower) start(name string, fresh bool) {
 // renamed, linked, or copied before a truncation. An empty file counts as known until it grows. A file that reuses the
 // name of a rotated file is not compared with the active files by content, because a new log may begin exactly like
 // another node's.
-func (f *Follower) isFollowedUnderOtherName(x *File) bool {
-	head := x.Peek(HeadSize)
+func (f *Follower) isFollowedUnderOtherName(file *File) bool {
+	head := file.Peek(HeadSize)
 	if len(head) == 0 {
 		return true // it is checked again when it grows
 	}
-	nameReused := slices.ContainsFunc(f.rotated, func(o rotatedFile) bool { return o.name == x.Name })
-	for _, o := range f.files {
-		if o.Name == x.Name {
+
+	nameReused := slices.ContainsFunc(f.rotated, func(other rotatedFile) bool { return other.name == file.Name })
+	for _, other := range f.files {
+		if other.Name == file.Name {
 			continue
 		}
-		if os.SameFile(o.Info, x.Info) { // renamed or linked
+		if os.SameFile(other.Info, file.Info) { // renamed or linked
 			return true
 		}
-		if !nameReused && len(o.Head) > 0 && sharePrefix(o.Head, head) { // copied
+		if !nameReused && len(other.Head) > 0 && sharePrefix(other.Head, head) { // copied
 			return true
 		}
 	}
-	for i, o := range f.rotated {
-		if !sharePrefix(o.file.Head, head) {
+
+	for i, other := range f.rotated {
+		if !sharePrefix(other.file.Head, head) {
 			continue
 		}
-		if o.awaitsCopy && x.Info.Size() > o.file.Offset && o.file.f == nil { // the copy has unread lines
-			o.file.f, x.f = x.f, nil
-			o.file.Info, o.file.drainUntil = x.Info, f.now().Add(drainPeriod)
+		if other.awaitsCopy && file.Info.Size() > other.file.Offset && other.file.f == nil {
+			// The copy has unread lines.
+			other.file.f = file.f
+			file.f = nil
+			other.file.Info = file.Info
+			other.file.drainUntil = f.now().Add(drainPeriod)
 			f.rotated[i].awaitsCopy = false
-			f.draining = append(f.draining, o.file)
-			f.move(o.file, x.Name)
-		} else if o.awaitsCopy && x.Info.Size() == o.file.Offset {
+			f.draining = append(f.draining, other.file)
+			f.move(other.file, file.Name)
+		} else if other.awaitsCopy && file.Info.Size() == other.file.Offset {
 			f.rotated[i].awaitsCopy = false
-			f.move(o.file, x.Name)
+			f.move(other.file, file.Name)
 		}
 		return true
 	}
@@ -158,24 +167,27 @@ func sharePrefix(a, b []byte) bool {
 // poll reads new data from the named file and handles rotation. It reports whether more data may be available
 // immediately.
 func (f *Follower) poll(name string) (more bool) {
-	x := f.files[name]
-	if x.f == nil || x.rejected {
+	file := f.files[name]
+	if file.f == nil || file.rejected {
 		return false
 	}
-	if info, err := x.f.Stat(); err == nil && (info.Size() < x.Offset || !x.headUnchanged()) {
-		f.handleTruncation(x)
+
+	if info, err := file.f.Stat(); err == nil && (info.Size() < file.Offset || !file.headUnchanged()) {
+		f.handleTruncation(file)
 		return true
 	}
-	if f.read(x) {
+
+	if f.read(file) {
 		return true
 	}
+
 	info, err := os.Stat(name)
-	if err != nil || os.SameFile(info, x.Info) {
+	if err != nil || os.SameFile(info, file.Info) {
 		return false
 	}
-	renamed := f.currentName(x) // the name now refers to a different file
-	if renamed != "" || !x.switchToCopy() {
-		f.startDrainingRotated(x, cmp.Or(renamed, name+".1"))
+	renamed := f.currentName(file) // the name now refers to a different file
+	if renamed != "" || !file.switchToCopy() {
+		f.startDrainingRotated(file, cmp.Or(renamed, name+".1"))
 		f.start(name, false)
 	}
 	return true
@@ -193,8 +205,10 @@ func (f *File) switchToCopy() bool {
 		next.close()
 		return false
 	}
+
 	f.close()
-	f.f, f.Info = next.f, next.Info
+	f.f = next.f
+	f.Info = next.Info
 	return true
 }
 
@@ -203,25 +217,25 @@ func (f *File) headUnchanged() bool {
 	return len(f.Head) == 0 || bytes.Equal(f.Peek(len(f.Head)), f.Head)
 }
 
-// read passes new data in x to the sink, up to maxBytesPerPass, and reports whether more remains.
-func (f *Follower) read(x *File) (more bool) {
+// read passes new data in file to the sink, up to maxBytesPerPass, and reports whether more remains.
+func (f *Follower) read(file *File) (more bool) {
 	for done := int64(0); done < maxBytesPerPass; {
-		n, err := x.f.ReadAt(f.buf, x.Offset)
+		n, err := file.f.ReadAt(f.buf, file.Offset)
 		if n > 0 {
-			if room := HeadSize - len(x.Head); room > 0 && x.Offset == int64(len(x.Head)) {
-				x.Head = append(x.Head, f.buf[:min(n, room)]...)
+			if room := HeadSize - len(file.Head); room > 0 && file.Offset == int64(len(file.Head)) {
+				file.Head = append(file.Head, f.buf[:min(n, room)]...)
 			}
-			x.Offset += int64(n)
+			file.Offset += int64(n)
 			done += int64(n)
-			if e := f.sink.Data(x, f.buf[:n]); e != nil {
-				x.rejected = true
-				f.reportError(x.Name, e)
+			if sinkErr := f.sink.Data(file, f.buf[:n]); sinkErr != nil {
+				file.rejected = true
+				f.reportError(file.Name, sinkErr)
 				return false
 			}
 		}
 		if err != nil || n == 0 {
 			if err != nil && !errors.Is(err, io.EOF) {
-				f.reportError(x.Name, err)
+				f.reportError(file.Name, err)
 			}
 			return false
 		}
@@ -230,33 +244,34 @@ func (f *Follower) read(x *File) (more bool) {
 }
 
 // handleTruncation treats a truncated file as rotated, and follows its new content as a new File.
-func (f *Follower) handleTruncation(x *File) {
-	g := &File{Name: x.Name, f: x.f, Info: x.Info, cleanPath: x.cleanPath, realPath: x.realPath}
-	x.f = nil
-	f.updateRotatedNames(x.Name)
-	f.rememberRotated(rotatedFile{x.Name, x, true})
-	f.files[x.Name] = g
-	f.move(x, x.Name+".1")
-	g.Offset = max(0, f.sink.Open(g))
+func (f *Follower) handleTruncation(old *File) {
+	next := &File{Name: old.Name, f: old.f, Info: old.Info, cleanPath: old.cleanPath, realPath: old.realPath}
+	old.f = nil
+	f.updateRotatedNames(old.Name)
+	f.rememberRotated(rotatedFile{old.Name, old, true})
+	f.files[old.Name] = next
+	f.move(old, old.Name+".1")
+
+	next.Offset = max(0, f.sink.Open(next))
 	f.relist = true
 }
 
-// startDrainingRotated stops following the rotated file x under its old name and records to as its new name. The file
-// is still read for drainPeriod, because its writer may not have reopened the log yet.
-func (f *Follower) startDrainingRotated(x *File, to string) {
-	delete(f.files, x.Name)
-	f.updateRotatedNames(x.Name)
-	name := x.Name
-	f.move(x, to)
-	x.drainUntil = f.now().Add(drainPeriod)
-	f.draining = append(f.draining, x)
-	f.rememberRotated(rotatedFile{name, x, false})
+// startDrainingRotated stops following a rotated file under its old name and records to as its new name. The file is
+// still read for drainPeriod, because its writer may not have reopened the log yet.
+func (f *Follower) startDrainingRotated(file *File, to string) {
+	delete(f.files, file.Name)
+	f.updateRotatedNames(file.Name)
+	name := file.Name
+	f.move(file, to)
+	file.drainUntil = f.now().Add(drainPeriod)
+	f.draining = append(f.draining, file)
+	f.rememberRotated(rotatedFile{name, file, false})
 }
 
-// move records to as the new name of x and notifies the sink. It does not rename the file on disk.
-func (f *Follower) move(x *File, to string) {
-	f.sink.Moved(x, to)
-	x.Name = to
+// move records to as the new name of file and notifies the sink. It does not rename the file on disk.
+func (f *Follower) move(file *File, to string) {
+	f.sink.Moved(file, to)
+	file.Name = to
 }
 
 // updateRotatedNames updates the names of earlier rotated files in the directory of name, oldest first.
@@ -271,12 +286,12 @@ func (f *Follower) updateRotatedNames(name string) {
 	}
 }
 
-// currentName searches the directory of x for the file and returns its path, or "" if it is not there.
-func (f *Follower) currentName(x *File) string {
-	dir := filepath.Dir(x.Name)
+// currentName searches the directory of file for it and returns its current path, or "" if it is not there.
+func (f *Follower) currentName(file *File) string {
+	dir := filepath.Dir(file.Name)
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
-		if info, err := e.Info(); err == nil && os.SameFile(info, x.Info) {
+		if info, err := e.Info(); err == nil && os.SameFile(info, file.Info) {
 			return filepath.Join(dir, e.Name())
 		}
 	}
@@ -285,16 +300,16 @@ func (f *Follower) currentName(x *File) string {
 
 // drainRotated reads the recently rotated files, and closes those whose drainPeriod has passed.
 func (f *Follower) drainRotated() {
-	f.draining = slices.DeleteFunc(f.draining, func(x *File) bool {
-		if x.f == nil {
+	f.draining = slices.DeleteFunc(f.draining, func(file *File) bool {
+		if file.f == nil {
 			return true
 		}
-		f.read(x)
-		if f.now().Before(x.drainUntil) {
+		f.read(file)
+		if f.now().Before(file.drainUntil) {
 			return false
 		}
-		x.close()
-		f.sink.Ended(x)
+		file.close()
+		f.sink.Ended(file)
 		return true
 	})
 }

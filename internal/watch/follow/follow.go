@@ -104,11 +104,11 @@ func (f *Follower) PollingReason() string { return f.watcher.failure }
 
 // Close closes all files and stops watching directories.
 func (f *Follower) Close() {
-	for _, x := range f.files {
-		x.close()
+	for _, file := range f.files {
+		file.close()
 	}
-	for _, x := range f.draining {
-		x.close()
+	for _, file := range f.draining {
+		file.close()
 	}
 	f.watcher.close()
 }
@@ -129,6 +129,7 @@ func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 			poll = drainPeriod
 		}
 	}
+
 	polls := poll > 0 && (timeout == 0 || poll <= timeout)
 	var timer <-chan time.Time
 	if polls {
@@ -139,6 +140,7 @@ func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 		defer t.Stop()
 		timer = t.C
 	}
+
 	for len(f.ready) == 0 && len(f.dirty) == 0 && !f.checkAll {
 		select {
 		case <-ctx.Done():
@@ -156,10 +158,13 @@ func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 			if !ok {
 				f.watcher.fallBackToPolling("the notification channel was closed")
 			} else if err != nil {
-				f.checkAll, f.relist = true, true // notifications were lost
+				// Notifications were lost.
+				f.checkAll = true
+				f.relist = true
 			}
 		case <-timer:
-			f.checkAll, f.relist = f.checkAll || polls, f.relist || polls
+			f.checkAll = f.checkAll || polls
+			f.relist = f.relist || polls
 			return
 		}
 	}
@@ -167,7 +172,10 @@ func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 }
 
 // Rescan makes the next Read list and check all files, regardless of notifications.
-func (f *Follower) Rescan() { f.checkAll, f.relist = true, true }
+func (f *Follower) Rescan() {
+	f.checkAll = true
+	f.relist = true
+}
 
 // drainNotifications processes all pending notifications, so that many writes result in a single read.
 func (f *Follower) drainNotifications() {
@@ -190,10 +198,12 @@ func (f *Follower) Read() (more bool) {
 		f.deliverChunk(p)
 	}
 	f.ready = f.ready[:0]
+
 	if f.relist && f.opt.Names != nil {
 		f.refreshFiles()
 	}
 	f.relist = false
+
 	var names []string
 	for name := range f.files {
 		if f.checkAll || f.dirty[name] {
@@ -203,12 +213,14 @@ func (f *Follower) Read() (more bool) {
 	f.checkAll = false
 	clear(f.dirty)
 	sort.Strings(names)
+
 	for _, name := range names {
 		if f.poll(name) {
 			f.dirty[name] = true
 			more = true
 		}
 	}
+
 	f.drainRotated()
 	return more
 }

@@ -40,15 +40,18 @@ func (h *Hook) Run(ctx context.Context, ev Event) error {
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, h.timeout)
 	defer cancel()
 	var stderr headBuffer
 	//nolint:gosec // the operator's command; logs cannot alter it
-	c := exec.CommandContext(ctx, h.argv[0], h.argv[1:]...)
-	c.Stdin, c.Stderr = bytes.NewReader(append(data, '\n')), &stderr
-	c.WaitDelay = time.Second
-	useProcessGroup(c)
-	switch err := c.Run(); {
+	cmd := exec.CommandContext(ctx, h.argv[0], h.argv[1:]...)
+	cmd.Stdin = bytes.NewReader(append(data, '\n'))
+	cmd.Stderr = &stderr
+	cmd.WaitDelay = time.Second
+	useProcessGroup(cmd)
+
+	switch err := cmd.Run(); {
 	case err == nil, errors.Is(err, exec.ErrWaitDelay): // it succeeded, but left a child that holds its stderr
 		return nil
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):

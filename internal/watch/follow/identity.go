@@ -9,7 +9,7 @@ import (
 	"zlog/internal/data/event"
 )
 
-// The reasons to take a finding for the current form of an incident. Those that hold are added up.
+// The reasons to take a finding for the current form of an incident. The weights of those that hold are added up.
 const (
 	byCluster = 1 << iota
 	byStart
@@ -33,10 +33,12 @@ func resemblance(was, d *diagnosis.Diagnosis) int {
 	} else if before.Differs(now) && !sameStart {
 		return 0
 	}
+
 	sameRule := was.ID == d.ID
 	if !sameRule && !succeeds(was, d) {
 		return 0
 	}
+
 	weigh := func(weight int, holds bool) int {
 		if holds {
 			return weight
@@ -58,11 +60,13 @@ func succeeds(was, d *diagnosis.Diagnosis) bool {
 	if shareService(was, d) && (includesIt || stillFails) {
 		return true
 	}
+
 	beganWithin := d.From.After(was.From.Time) && d.From.Before(was.Last.Time)
 	beganTogether := d.From.Sub(was.From.Time).Abs() <= event.Related
 	if !beganWithin && !beganTogether {
 		return false
 	}
+
 	isNowBlamed := len(was.Place) == 0 && textutil.Intersect(was.Nodes, d.Place)
 	return was.Identity().Meets(d.Identity()) || slices.Contains(was.Explains, d.ID) || isNowBlamed || shareLine(was, d)
 }
@@ -110,11 +114,11 @@ type pairing struct {
 }
 
 // pairings returns the ways to pair some incidents with findings, the surest first.
-func pairings(incidents []*Incident, ds []diagnosis.Diagnosis) (all []pairing) {
-	for _, x := range incidents {
-		for i := range ds {
-			if r := resemblance(&x.Last, &ds[i]); r > 0 {
-				all = append(all, pairing{x, &ds[i], r})
+func pairings(incidents []*Incident, findings []diagnosis.Diagnosis) (all []pairing) {
+	for _, incident := range incidents {
+		for i := range findings {
+			if r := resemblance(&incident.Last, &findings[i]); r > 0 {
+				all = append(all, pairing{incident, &findings[i], r})
 			}
 		}
 	}
@@ -129,68 +133,85 @@ type assignment struct {
 }
 
 // assign pairs the findings with the incidents that they continue, the open ones first.
-func (l *Ledger) assign(ds []diagnosis.Diagnosis) assignment {
+func (l *Ledger) assign(findings []diagnosis.Diagnosis) assignment {
 	a := assignment{map[*diagnosis.Diagnosis]*Incident{}, map[*diagnosis.Diagnosis][]*Incident{}}
-	own := map[*Incident]*diagnosis.Diagnosis{}
-	claim := func(x *Incident, d *diagnosis.Diagnosis) {
-		delete(a.owner, own[x])
-		a.owner[d], own[x] = x, d
+	findingOf := map[*Incident]*diagnosis.Diagnosis{}
+	claim := func(incident *Incident, d *diagnosis.Diagnosis) {
+		delete(a.owner, findingOf[incident])
+		a.owner[d] = incident
+		findingOf[incident] = d
 	}
-	open, closed := l.list(true), l.list(false)
-	ongoing, past := pairings(open, ds), pairings(closed, ds)
+
+	open := l.list(true)
+	closed := l.list(false)
+	ongoing := pairings(open, findings)
+	past := pairings(closed, findings)
+
 	for _, p := range ongoing {
-		if own[p.incident] == nil && a.owner[p.finding] == nil && !p.incident.isOutgrownBy(p.finding) {
+		if findingOf[p.incident] == nil && a.owner[p.finding] == nil && !p.incident.isOutgrownBy(p.finding) {
 			claim(p.incident, p.finding)
 		}
 	}
-	for _, x := range open {
-		if lead := leadOf(own[x], ds); lead != nil && lead.Alarming() && a.owner[lead] == nil && !x.isOutgrownBy(lead) {
-			claim(x, lead)
+
+	for _, incident := range open {
+		lead := leadOf(findingOf[incident], findings)
+		if lead != nil && lead.Alarming() && a.owner[lead] == nil && !incident.isOutgrownBy(lead) {
+			claim(incident, lead)
 		}
 	}
+
 	for _, p := range ongoing {
-		if own[p.incident] == nil {
-			own[p.incident] = p.finding
+		if findingOf[p.incident] == nil {
+			findingOf[p.incident] = p.finding
 			a.merged[p.finding] = append(a.merged[p.finding], p.incident)
 		}
 	}
+
 	for _, p := range past {
-		if own[p.incident] == nil && a.owner[p.finding] == nil && p.incident.Last.ID == p.finding.ID {
+		if findingOf[p.incident] == nil && a.owner[p.finding] == nil && p.incident.Last.ID == p.finding.ID {
 			claim(p.incident, p.finding)
 		}
 	}
+
 	for _, p := range past { // an incident that was resolved under another rule is no news
-		lead := leadOf(p.finding, ds)
-		x := a.owner[lead]
-		if !p.incident.endedAfter(lead) || x.accountsFor(lead) {
+		lead := leadOf(p.finding, findings)
+		incident := a.owner[lead]
+		if !p.incident.endedAfter(lead) || incident.accountsFor(lead) {
 			continue
 		}
-		if x == nil {
-			x = l.add(lead.ID)
-			a.owner[lead] = x
+		if incident == nil {
+			incident = l.add(lead.ID)
+			a.owner[lead] = incident
 		}
-		x.Last, x.Newest, x.logTimeAtEnd = *lead, p.incident.Newest, p.incident.logTimeAtEnd
+		incident.Last = *lead
+		incident.Newest = p.incident.Newest
+		incident.logTimeAtEnd = p.incident.logTimeAtEnd
 	}
-	l.noteParts(a, ds)
-	l.carryOver(a, ds)
+
+	l.noteParts(a, findings)
+	l.carryOver(a, findings)
 	return a
 }
 
 // carryOver moves each open incident whose cause is over to the unreported finding that keeps its services failing. A
 // closed incident takes its place, so that the former cause is no news.
-func (l *Ledger) carryOver(a assignment, ds []diagnosis.Diagnosis) {
-	for i := range ds {
-		ended, x := &ds[i], a.owner[&ds[i]]
-		for k := 0; x != nil && x.Open && k < len(ds); k++ {
-			next, tracked := &ds[k], a.owner[&ds[k]]
+func (l *Ledger) carryOver(a assignment, findings []diagnosis.Diagnosis) {
+	for i := range findings {
+		ended := &findings[i]
+		incident := a.owner[&findings[i]]
+		for k := 0; incident != nil && incident.Open && k < len(findings); k++ {
+			next := &findings[k]
+			tracked := a.owner[&findings[k]]
 			takesOver := tracked == nil && prolongs(ended, next)
-			if tracked != nil && tracked.partOf == x {
+			if tracked != nil && tracked.partOf == incident {
 				takesOver = ended.Status == diagnosis.Resolved && next.Status != diagnosis.Resolved
 			}
-			if takesOver && !x.isOutgrownBy(next) {
+			if takesOver && !incident.isOutgrownBy(next) {
 				former := l.add(ended.ID)
-				former.Last, former.Newest.Time = *ended, latestEvidenceTime(ended)
-				a.owner[ended], a.owner[next] = former, x
+				former.Last = *ended
+				former.Newest.Time = latestEvidenceTime(ended)
+				a.owner[ended] = former
+				a.owner[next] = incident
 				break
 			}
 		}
@@ -198,9 +219,9 @@ func (l *Ledger) carryOver(a assignment, ds []diagnosis.Diagnosis) {
 }
 
 // leadOf returns the finding that leads the incident of d, which may be nil.
-func leadOf(d *diagnosis.Diagnosis, ds []diagnosis.Diagnosis) *diagnosis.Diagnosis {
-	for range ds { // bounded, in case rules explain each other
-		cause := causeOf(d, ds)
+func leadOf(d *diagnosis.Diagnosis, findings []diagnosis.Diagnosis) *diagnosis.Diagnosis {
+	for range findings { // bounded, in case rules explain each other
+		cause := causeOf(d, findings)
 		if cause == nil {
 			break
 		}
@@ -210,10 +231,11 @@ func leadOf(d *diagnosis.Diagnosis, ds []diagnosis.Diagnosis) *diagnosis.Diagnos
 }
 
 // causeOf returns the finding of which d is a consequence, or nil.
-func causeOf(d *diagnosis.Diagnosis, ds []diagnosis.Diagnosis) (cause *diagnosis.Diagnosis) {
-	for i := 0; d != nil && d.Role == diagnosis.Consequence && i < len(ds); i++ {
-		if d.IsExplainedBy(&ds[i]) || cause == nil && d.ExplainedBy == ds[i].ID { // or it spans several clusters
-			cause = &ds[i]
+func causeOf(d *diagnosis.Diagnosis, findings []diagnosis.Diagnosis) (cause *diagnosis.Diagnosis) {
+	for i := 0; d != nil && d.Role == diagnosis.Consequence && i < len(findings); i++ {
+		// Matching by the ID alone covers a finding that spans several clusters.
+		if d.IsExplainedBy(&findings[i]) || cause == nil && d.ExplainedBy == findings[i].ID {
+			cause = &findings[i]
 		}
 	}
 	return cause

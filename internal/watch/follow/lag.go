@@ -37,7 +37,7 @@ func laggingSince(sources []diagnosis.Source) time.Time {
 // they have stood for maxLag. If recheckAfter is not zero, it is the time until the next one has.
 func (l *Ledger) awaitLaggingLogs(
 	due []*diagnosis.Diagnosis,
-	ds []diagnosis.Diagnosis,
+	findings []diagnosis.Diagnosis,
 	a assignment,
 	now time.Time,
 ) (ready []*diagnosis.Diagnosis, recheckAfter time.Duration) {
@@ -46,8 +46,9 @@ func (l *Ledger) awaitLaggingLogs(
 		x := a.owner[d]
 		return x != nil && (x.Open || x.endedAfter(d))
 	}
+
 	for _, d := range due {
-		lead := leadOf(d, ds) // a consequence waits with its cause, or it would be opened in its place
+		lead := leadOf(d, findings) // a consequence waits with its cause, or it would be opened in its place
 		if !slices.Contains(due, lead) {
 			lead = d
 		}
@@ -55,6 +56,7 @@ func (l *Ledger) awaitLaggingLogs(
 			ready = append(ready, d)
 			continue
 		}
+
 		key := lead.ID + " " + lead.Subject
 		firstDue[key] = cmp.Or(l.firstDue[key], now)
 		if wait := maxLag - now.Sub(firstDue[key]); wait > 0 {
@@ -63,6 +65,7 @@ func (l *Ledger) awaitLaggingLogs(
 			ready = append(ready, d)
 		}
 	}
+
 	l.firstDue = firstDue
 	return ready, recheckAfter
 }

@@ -74,11 +74,11 @@ type Incident struct {
 	Open        bool                `json:"open"`
 	Newest      diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	CountDigits int                 `json:"tenfold"`
-	// Affected has all that the events since its opening have named as affected, which Last may no longer list.
+	// Affected has every name that an event since the opening has reported as affected. Last may no longer list it.
 	Affected []string `json:"affected,omitempty"`
 
 	partOf       *Incident // the open incident that reports its failures; see noteParts
-	reported     []string  // the changes that its updates have described
+	reported     []string  // the changes that the incident's updates have described
 	missingSince time.Time
 	logTimeAtEnd time.Time // how far the newest log had got when the incident was resolved
 }
@@ -90,73 +90,86 @@ func NewLedger() *Ledger { return &Ledger{Incidents: map[string]*Incident{}} }
 // diagnosis was resolved, or returns "" if it is ongoing. now may come from any monotonic clock. If recheckAfter is not
 // zero, Observe must be called again after that duration.
 func (l *Ledger) Observe(
-	ds []diagnosis.Diagnosis,
+	findings []diagnosis.Diagnosis,
 	resolution func(*diagnosis.Diagnosis) string,
 	now time.Time,
 ) (events []Event, recheckAfter time.Duration) {
-	a := l.assign(ds)
-	due, recheckAfter := l.withholdProvisional(ds, a, now)
-	due, lagWait := l.awaitLaggingLogs(due, ds, a, now)
+	a := l.assign(findings)
+	due, recheckAfter := l.withholdProvisional(findings, a, now)
+	due, lagWait := l.awaitLaggingLogs(due, findings, a, now)
 	recheckAfter = sooner(recheckAfter, lagWait)
+
 	present := map[*Incident]bool{}
 	for _, merged := range a.merged { // even if their finding is still provisional
-		for _, x := range merged {
-			present[x], x.missingSince = true, time.Time{}
+		for _, incident := range merged {
+			present[incident] = true
+			incident.missingSince = time.Time{}
 		}
 	}
+
 	for _, d := range due {
-		x, why := a.owner[d], resolution(d)
-		if x == nil || !x.Open {
+		incident := a.owner[d]
+		why := resolution(d)
+		if incident == nil || !incident.Open {
 			isOver := why != ""
-			if x = l.reopen(x, d, isMereSymptom(d, ds, due, isOver), isOver); x != nil {
-				events = append(events, x.event(Open, "", d))
+			incident = l.reopen(incident, d, isMereSymptom(d, findings, due, isOver), isOver)
+			if incident != nil {
+				events = append(events, incident.event(Open, "", d))
 			}
-		} else if changes := x.describeChanges(d); x.isNews(changes, d) {
-			textutil.AppendUnique(&x.reported, changes)
-			events = append(events, x.event(Update, changes, d))
-			x.update(d)
+		} else if changes := incident.describeChanges(d); incident.isNews(changes, d) {
+			textutil.AppendUnique(&incident.reported, changes)
+			events = append(events, incident.event(Update, changes, d))
+			incident.update(d)
 		}
+
 		incidents := a.merged[d]
-		if x != nil {
-			present[x], x.missingSince = true, time.Time{}
-			incidents = append([]*Incident{x}, incidents...)
+		if incident != nil {
+			present[incident] = true
+			incident.missingSince = time.Time{}
+			incidents = append([]*Incident{incident}, incidents...)
 		}
-		for _, x := range incidents {
-			x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
+		for _, incident := range incidents {
+			incident.Newest.Time = later(incident.Newest.Time, latestEvidenceTime(d))
 			if why != "" {
-				x.Open, x.logTimeAtEnd = false, l.logTime
-				x.update(d)
-				events = append(events, x.event(Resolved, why, d))
+				incident.Open = false
+				incident.logTimeAtEnd = l.logTime
+				incident.update(d)
+				events = append(events, incident.event(Resolved, why, d))
 			}
 		}
 	}
-	for _, x := range l.list(true) {
-		if present[x] {
+
+	for _, incident := range l.list(true) {
+		if present[incident] {
 			continue
 		}
-		if o := x.asRestart(ds); o != nil { // no lagging log can disprove it
-			events = append(events, x.endWith(o))
+		if o := incident.asRestart(findings); o != nil { // no lagging log can disprove it
+			events = append(events, incident.endWith(o))
 			continue
 		}
-		if x.missingSince.IsZero() {
-			x.missingSince = now
+
+		if incident.missingSince.IsZero() {
+			incident.missingSince = now
 		}
-		if wait := x.missingSince.Add(l.absenceLimit()).Sub(now); wait > 0 {
+		if wait := incident.missingSince.Add(l.absenceLimit()).Sub(now); wait > 0 {
 			recheckAfter = sooner(recheckAfter, wait)
 			continue
 		}
-		events = append(events, x.retract(ds))
+		events = append(events, incident.retract(findings))
 	}
+
 	return append(events, l.reminders(events)...), recheckAfter
 }
 
-// isMereSymptom reports whether another finding in ds explains d, so that d needs no incident of its own. due lists
+// isMereSymptom reports whether another of the findings explains d, so that d needs no incident of its own. due lists
 // the findings that are being reported.
-func isMereSymptom(d *diagnosis.Diagnosis, ds []diagnosis.Diagnosis, due []*diagnosis.Diagnosis, isOver bool) bool {
-	if slices.Contains(due, causeOf(d, ds)) {
+func isMereSymptom(
+	d *diagnosis.Diagnosis, findings []diagnosis.Diagnosis, due []*diagnosis.Diagnosis, isOver bool,
+) bool {
+	if slices.Contains(due, causeOf(d, findings)) {
 		return true
 	}
-	lead := leadOf(d, ds)
+	lead := leadOf(d, findings)
 	if lead == d {
 		return false
 	}
@@ -164,30 +177,37 @@ func isMereSymptom(d *diagnosis.Diagnosis, ds []diagnosis.Diagnosis, due []*diag
 	return isOver || slices.Contains(due, lead)
 }
 
-// reopen opens an incident for d and returns it, or returns nil if d is no news. x is the closed incident that d
+// reopen opens an incident for d and returns it, or returns nil if d is no news. incident is the closed incident that d
 // continues, if any.
-func (l *Ledger) reopen(x *Incident, d *diagnosis.Diagnosis, isExplained, isOver bool) *Incident {
+func (l *Ledger) reopen(incident *Incident, d *diagnosis.Diagnosis, isExplained, isOver bool) *Incident {
 	newest := latestEvidenceTime(d)
 	isNews := !isOver || l.reportedUntil.IsZero() || later(d.Last.Time, d.Until.Time).After(l.reportedUntil)
 	switch {
-	case isExplained, x != nil && x.partOf != nil:
+	case isExplained, incident != nil && incident.partOf != nil:
 		return nil
-	case x == nil:
-		x = l.add(d.ID)
-	case x.failsAgain(d):
-	case x.endedAfter(d) || !newest.After(x.Newest.Time):
+	case incident == nil:
+		incident = l.add(d.ID)
+	case incident.failsAgain(d):
+	case incident.endedAfter(d) || !newest.After(incident.Newest.Time):
 		return nil
-	case d.Role == diagnosis.Transient && !x.hasRecurred(d):
+	case d.Role == diagnosis.Transient && !incident.hasRecurred(d):
 		isNews = false
 	}
-	x.Affected, x.reported, x.CountDigits = nil, nil, 0
-	x.update(d)
-	x.Newest.Time = later(x.Newest.Time, newest)
+
+	incident.Affected = nil
+	incident.reported = nil
+	incident.CountDigits = 0
+	incident.update(d)
+	incident.Newest.Time = later(incident.Newest.Time, newest)
+
 	if !isNews {
 		return nil
 	}
-	x.OpenedAs, x.OpenedWith, x.Key, x.Open = d.ID, d.Severity, l.unusedKey(d.ID), true
-	return x
+	incident.OpenedAs = d.ID
+	incident.OpenedWith = d.Severity
+	incident.Key = l.unusedKey(d.ID)
+	incident.Open = true
+	return incident
 }
 
 // reminders returns an update for each open incident that has the same ID as one that was just resolved.
@@ -207,13 +227,14 @@ func (l *Ledger) AnyOpen() bool { return len(l.list(true)) > 0 }
 // migrate completes a ledger that was read from a state file. Earlier versions saved no keys, and a manually edited
 // file may contain nil incidents. currentID returns the ID that a rule has now.
 func (l *Ledger) migrate(currentID func(id string) string) {
-	maps.DeleteFunc(l.Incidents, func(_ string, x *Incident) bool { return x == nil })
+	maps.DeleteFunc(l.Incidents, func(_ string, incident *Incident) bool { return incident == nil })
 	for _, name := range textutil.SortedKeys(l.Incidents) {
-		x := l.Incidents[name]
-		x.OpenedAs, x.OpenedWith = cmp.Or(x.OpenedAs, x.Last.ID), cmp.Or(x.OpenedWith, x.Last.Severity)
-		x.Last.ID = currentID(x.Last.ID)
-		if x.Open && x.Key == "" {
-			x.Key = l.unusedKey(x.OpenedAs)
+		incident := l.Incidents[name]
+		incident.OpenedAs = cmp.Or(incident.OpenedAs, incident.Last.ID)
+		incident.OpenedWith = cmp.Or(incident.OpenedWith, incident.Last.Severity)
+		incident.Last.ID = currentID(incident.Last.ID)
+		if incident.Open && incident.Key == "" {
+			incident.Key = l.unusedKey(incident.OpenedAs)
 		}
 	}
 }
@@ -259,9 +280,9 @@ func (l *Ledger) CitedLines() func(source string, line int) bool {
 		line   int
 	}
 	held := map[place]bool{}
-	for _, x := range l.Incidents {
-		for _, e := range x.Last.Evidence {
-			if x.Open {
+	for _, incident := range l.Incidents {
+		for _, e := range incident.Last.Evidence {
+			if incident.Open {
 				held[place{e.Source, e.Line}] = true
 			}
 		}
@@ -277,11 +298,11 @@ func (inc *Incident) event(kind, why string, d *diagnosis.Diagnosis) Event {
 
 // retract closes an incident that no finding reports. It may have become an earlier occurrence of one that reports
 // another subject.
-func (inc *Incident) retract(ds []diagnosis.Diagnosis) Event {
-	for i := range ds {
-		o := ds[i].OccurrenceAt(inc.Last.From.Time)
+func (inc *Incident) retract(findings []diagnosis.Diagnosis) Event {
+	for i := range findings {
+		o := findings[i].OccurrenceAt(inc.Last.From.Time)
 		if o != nil && o.Status == diagnosis.Resolved && o.From.Sub(inc.Last.From.Time).Abs() <= event.Nearby &&
-			ds[i].Alarming() && ds[i].Layer == inc.Last.Layer {
+			findings[i].Alarming() && findings[i].Layer == inc.Last.Layer {
 			return inc.endWith(o)
 		}
 	}
@@ -291,13 +312,13 @@ func (inc *Incident) retract(ds []diagnosis.Diagnosis) Event {
 
 // asRestart returns the routine event that an incident has turned out to be, or nil. A node that was stopped in an
 // orderly way is down only until it starts: from then on, the same shutdown line begins a planned restart.
-func (inc *Incident) asRestart(ds []diagnosis.Diagnosis) *diagnosis.Occurrence {
+func (inc *Incident) asRestart(findings []diagnosis.Diagnosis) *diagnosis.Occurrence {
 	was := &inc.Last
-	for i := range ds {
-		if ds[i].Role != diagnosis.Transient || !shareLine(was, &ds[i]) {
+	for i := range findings {
+		if findings[i].Role != diagnosis.Transient || !shareLine(was, &findings[i]) {
 			continue
 		}
-		o := ds[i].OccurrenceAt(was.From.Time)
+		o := findings[i].OccurrenceAt(was.From.Time)
 		if o != nil && o.From.Sub(was.From.Time).Abs() <= event.Simultaneous && o.Until.After(was.Last.Time) {
 			return o
 		}
@@ -308,7 +329,9 @@ func (inc *Incident) asRestart(ds []diagnosis.Diagnosis) *diagnosis.Occurrence {
 // endWith closes an incident that ended as an occurrence of another finding did.
 func (inc *Incident) endWith(o *diagnosis.Occurrence) Event {
 	inc.Open = false
-	inc.Last.Status, inc.Last.Last, inc.Last.Until = o.Status, o.Last, o.Until
+	inc.Last.Status = o.Status
+	inc.Last.Last = o.Last
+	inc.Last.Until = o.Until
 	return inc.event(Resolved, recoveredAt(o.Until), &inc.Last)
 }
 
@@ -357,7 +380,8 @@ func (inc *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
 }
 
 func (inc *Incident) update(d *diagnosis.Diagnosis) {
-	inc.Last, inc.CountDigits = *d, max(inc.CountDigits, countDigits(d.Count))
+	inc.Last = *d
+	inc.CountDigits = max(inc.CountDigits, countDigits(d.Count))
 	for _, name := range affected(d) {
 		textutil.AppendUnique(&inc.Affected, name)
 	}
@@ -368,15 +392,17 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 	const maxNamed = 3
 	was := &inc.Last
 	var why []string
+
 	sameRule := d.ID == was.ID // the confidence and the count of different rules cannot be compared
 	if !sameRule {
 		why = append(why, "explanation changed from "+was.ID)
 	}
-	known := slices.Concat(inc.Affected, affected(was)) // an earlier version saved only the latter
+	known := slices.Concat(inc.Affected, affected(was)) // an earlier version did not save Affected
 	fresh := slices.DeleteFunc(affected(d), func(name string) bool { return slices.Contains(known, name) })
 	if len(fresh) > 0 {
 		why = append(why, "also affects "+textutil.AndAtMost(fresh, maxNamed, "others"))
 	}
+
 	if d.Severity != was.Severity {
 		why = append(why, "severity changed from "+string(was.Severity)+" to "+string(d.Severity))
 	}
@@ -390,6 +416,7 @@ func (inc *Incident) describeChanges(d *diagnosis.Diagnosis) string {
 			why = append(why, "no longer attributed to "+was.ExplainedBy)
 		}
 	}
+
 	if sameRule && countDigits(d.Count) > inc.CountDigits {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}

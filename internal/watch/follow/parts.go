@@ -10,27 +10,31 @@ import (
 
 // noteParts finds the findings that the diagnosis has split off an open incident, which has paged for their failures
 // already. Each is tracked as a closed incident, so that it is no news when it ends.
-func (l *Ledger) noteParts(a assignment, ds []diagnosis.Diagnosis) {
-	for _, x := range l.list(false) {
-		if x.partOf != nil && !x.partOf.Open {
-			x.partOf = nil
+func (l *Ledger) noteParts(a assignment, findings []diagnosis.Diagnosis) {
+	for _, incident := range l.list(false) {
+		if incident.partOf != nil && !incident.partOf.Open {
+			incident.partOf = nil
 		}
 	}
+
 	open := l.list(true)
-	for i := range ds {
-		d, x := &ds[i], a.owner[&ds[i]]
-		if x == nil && d.Alarming() && d.Role != diagnosis.Consequence {
+	for i := range findings {
+		d := &findings[i]
+		incident := a.owner[&findings[i]]
+		if incident == nil && d.Alarming() && d.Role != diagnosis.Consequence {
 			if k := slices.IndexFunc(open, func(whole *Incident) bool { return whole.hasReported(d) }); k >= 0 {
-				x = l.add(d.ID)
-				a.owner[d], x.partOf = x, open[k]
+				incident = l.add(d.ID)
+				a.owner[d] = incident
+				incident.partOf = open[k]
 			}
 		}
+
 		switch {
-		case x == nil || x.partOf == nil:
-		case x.partOf.isOutgrownBy(d):
-			x.partOf = nil
+		case incident == nil || incident.partOf == nil:
+		case incident.partOf.isOutgrownBy(d):
+			incident.partOf = nil
 		default:
-			x.Last = *d
+			incident.Last = *d
 		}
 	}
 }

@@ -57,18 +57,22 @@ func (ps Paths) sortSourcesByArgument(sources []diagnosis.Source) {
 	}
 	keys := make(map[string]key, len(sources))
 	for i := range sources {
-		name, arg, longest := sources[i].Name, 0, -1
+		name := sources[i].Name
+		arg := 0
+		longest := -1
 		for k, p := range ps {
 			prefix, _, _ := strings.Cut(p, "*") // a prefix also matches rotated names
 			if p != "-" {
 				prefix = filepath.Clean(prefix)
 			}
 			if len(prefix) > longest && (prefix == "." || strings.HasPrefix(filepath.Clean(name), prefix)) {
-				arg, longest = k, len(prefix)
+				arg = k
+				longest = len(prefix)
 			}
 		}
 		keys[name] = key{arg, strings.Split(name, string(filepath.Separator))}
 	}
+
 	slices.SortStableFunc(sources, func(a, b diagnosis.Source) int {
 		x, y := keys[a.Name], keys[b.Name]
 		return cmp.Or(x.arg-y.arg, slices.Compare(x.parts, y.parts))

@@ -24,15 +24,16 @@ func (f *Follower) startPipes(ctx context.Context) {
 }
 
 func (f *Follower) readPipe(ctx context.Context, p Pipe) {
-	x := &File{Name: p.Name, Pipe: true}
+	source := &File{Name: p.Name, Pipe: true}
 	send := func(b []byte, err error) bool {
 		select {
-		case f.pipes <- pipeChunk{x, b, err}:
+		case f.pipes <- pipeChunk{source, b, err}:
 			return true
 		case <-ctx.Done():
 			return false
 		}
 	}
+
 	in := p.Reader
 	if in == nil {
 		file, err := os.Open(p.Name)
@@ -43,7 +44,8 @@ func (f *Follower) readPipe(ctx context.Context, p Pipe) {
 		defer file.Close()
 		in = file
 	}
-	// one buffer fills while the other is in use
+
+	// One buffer fills while the other is in use.
 	for buf, next := make([]byte, readSize), make([]byte, readSize); ; buf, next = next, buf {
 		n, err := in.Read(buf)
 		if !send(buf[:n], err) || err != nil {
@@ -58,6 +60,7 @@ func (f *Follower) deliverChunk(p pipeChunk) {
 		p.file.announced = true
 		f.sink.Open(p.file)
 	}
+
 	if len(p.data) > 0 && !p.file.rejected {
 		p.file.Offset += int64(len(p.data))
 		if err := f.sink.Data(p.file, p.data); err != nil {
@@ -65,12 +68,14 @@ func (f *Follower) deliverChunk(p pipeChunk) {
 			f.reportError(p.file.Name, err)
 		}
 	}
+
 	if p.err == nil {
 		return
 	}
 	if !errors.Is(p.err, io.EOF) && !p.file.rejected {
 		f.reportError(p.file.Name, p.err)
 	}
+
 	f.openPipes--
 	f.sink.Ended(p.file)
 }

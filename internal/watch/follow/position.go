@@ -27,7 +27,7 @@ type position struct {
 	Summary diagnosis.Source   `json:"account"`
 	Streams []diagnosis.Stream `json:"streams,omitempty"` // those of Summary, which does not serialize them
 
-	isRestored bool // it had ended in an earlier run
+	isRestored bool // the source had ended in an earlier run
 }
 
 // positions returns the current position of every source.
@@ -59,7 +59,8 @@ func (s *source) position() *position {
 	if !p.Pipe {
 		p.Path = absPath(s.name)
 		p.Device, p.Inode = fileio.Inode(s.file.Info)
-		p.Head, p.HeadLen = checksum(s.file.Head), len(s.file.Head)
+		p.Head = checksum(s.file.Head)
+		p.HeadLen = len(s.file.Head)
 	}
 	return p
 }
@@ -85,15 +86,18 @@ func (set *sourceSet) restore(positions []*position) {
 
 // resumeOffset returns the offset at which to start reading src, which is 0 unless it has a restored position.
 func (set *sourceSet) resumeOffset(src *source) int64 {
-	from, i := &set.restored, set.findRestored(src)
+	from := &set.restored
+	i := set.findRestored(src)
 	if i < 0 {
-		from, i = &set.finished, set.findFinished(src.file)
+		from = &set.finished
+		i = set.findFinished(src.file)
 	}
 	if i < 0 {
 		set.renameRotated(src.name)
 		set.rotateSourceNamed(src.name)
 		return 0
 	}
+
 	p := (*from)[i]
 	*from = slices.Delete(*from, i, i+1)
 	set.rotateSourceNamed(src.name)
@@ -119,6 +123,7 @@ func (set *sourceSet) findRestored(src *source) int {
 			best = i
 		}
 	}
+
 	if best < 0 {
 		best = slices.IndexFunc(set.restored, func(p *position) bool {
 			wasEmpty := !p.Pipe && p.HeadLen == 0 && p.Path == absPath(src.name)
@@ -206,6 +211,7 @@ func (p *position) locate() string {
 	if p.Pipe || p.HeadLen == 0 {
 		return ""
 	}
+
 	dir := filepath.Dir(p.Path)
 	entries, _ := os.ReadDir(dir)
 	copied := ""
@@ -218,11 +224,13 @@ func (p *position) locate() string {
 		if err != nil || !info.Mode().IsRegular() || info.Size() < p.Offset {
 			continue
 		}
+
 		f := p.open(name)
 		if f == nil {
 			continue
 		}
 		f.Close()
+
 		if device, inode := fileio.Inode(info); inode != 0 && inode == p.Inode && device == p.Device {
 			return name
 		}

@@ -14,21 +14,22 @@ const maxSilence = 5 * time.Minute
 // silence records a log's last timestamp, logEnd, and the time on the caller's clock since which it has not changed.
 type silence struct{ logEnd, since time.Time }
 
-// withholdProvisional returns ds without the provisional diagnoses, because the next lines may show a recovery. It
+// withholdProvisional returns the findings without the provisional ones, because the next lines may show a recovery. It
 // keeps those that are already reported or whose log has been silent for maxSilence. If recheckAfter is not zero, it is
 // the time until the next one is due.
 func (l *Ledger) withholdProvisional(
-	ds []diagnosis.Diagnosis,
+	findings []diagnosis.Diagnosis,
 	a assignment,
 	now time.Time,
 ) (due []*diagnosis.Diagnosis, recheckAfter time.Duration) {
 	waiting := map[string]silence{}
-	for i := range ds {
-		d := &ds[i]
+	for i := range findings {
+		d := &findings[i]
 		if d.ProvisionalAt.IsZero() || a.owner[d].accountsFor(d) {
 			due = append(due, d)
 			continue
 		}
+
 		key := d.ID + " " + d.Subject
 		s := l.waiting[key]
 		if !s.logEnd.Equal(d.ProvisionalAt) {
@@ -41,6 +42,7 @@ func (l *Ledger) withholdProvisional(
 			due = append(due, d)
 		}
 	}
+
 	l.waiting = waiting
 	return due, recheckAfter
 }
@@ -49,10 +51,10 @@ func (l *Ledger) withholdProvisional(
 // disprove, that had no open incident.
 func (l *Ledger) hasWithheldDiagnosis() bool { return len(l.waiting)+len(l.firstDue) > 0 }
 
-// confirmAll marks ds as final, once no more lines can arrive.
-func confirmAll(ds []diagnosis.Diagnosis) {
-	for i := range ds {
-		ds[i].ProvisionalAt = time.Time{}
+// confirmAll marks findings as final, once no more lines can arrive.
+func confirmAll(findings []diagnosis.Diagnosis) {
+	for i := range findings {
+		findings[i].ProvisionalAt = time.Time{}
 	}
 }
 

@@ -50,11 +50,13 @@ func newQueue(send func(context.Context, Event) error, warn func(string)) *queue
 func (q *queue) add(ev Event) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	q.pending = append(q.pending, &ev)
 	if q.sending[ev.Diagnosis.ID] == nil {
 		q.sending[ev.Diagnosis.ID] = &ev
 		q.workers.Go(func() { q.sendIncidentEvents(&ev) })
 	}
+
 	if len(q.pending) > maxQueuedEvents {
 		q.dropSuperseded()
 	}

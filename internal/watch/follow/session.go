@@ -92,10 +92,12 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 	s := &Session{cfg: cfg, ledger: NewLedger(), lastError: map[string]string{}}
 	if cfg.Store != nil {
 		// The store applies the time range.
-		cfg.Analysis.Since, cfg.Analysis.Until = timespec.Spec{}, timespec.Spec{}
+		cfg.Analysis.Since = timespec.Spec{}
+		cfg.Analysis.Until = timespec.Spec{}
 	}
 	s.reading = cfg.Analysis.NewSession()
 	s.sources = newSourceSet(cfg, s.reading, s.addEvent, s.warn)
+
 	if cfg.StateFile != "" {
 		if err := s.restore(); err != nil {
 			return nil, fmt.Errorf("--resume: %w", err)
@@ -106,10 +108,12 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 			return nil, err
 		}
 	}
+
 	s.follower = s.sources.follow(ctx)
 	if reason := s.follower.PollingReason(); reason != "" {
 		s.warn("file notifications are unavailable, so zlog will poll four times a second: " + reason)
 	}
+
 	if cfg.Hook != nil {
 		s.hookQueue = newQueue(cfg.Hook.Run, s.warn)
 		for _, ev := range s.heldBack {
@@ -125,8 +129,10 @@ func NewSession(ctx context.Context, cfg Config) (*Session, error) {
 func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 	s.printPendingEvents()
 	s.loop(ctx)
+
 	s.stopping = true
-	for s.follower.Rescan(); s.printErr == nil && s.follower.Read(); { // include lines written before the signal
+	s.follower.Rescan()
+	for s.printErr == nil && s.follower.Read() { // include lines written before the signal
 	}
 	for _, src := range s.sources.active {
 		if ctx.Err() == nil || !src.file.Pipe {
@@ -134,14 +140,17 @@ func (s *Session) Run(ctx context.Context) (*analysis.Outcome, error) {
 		}
 		s.logTime = later(s.logTime, src.parser.LastTime())
 	}
+
 	s.sources.drainUnfollowedFiles()
 	s.finished = ctx.Err() == nil || s.cfg.StateFile == "" // or else the next run decides what is provisional
 	if s.printErr == nil {
 		s.evaluate()
 	}
+
 	s.finished = true
 	s.save()
 	s.sources.endAll()
+
 	outcome := s.diagnose()
 	outcome.ReadFailed = outcome.ReadFailed || s.stream != nil && s.stream.LostLines()
 	return outcome, s.printErr
@@ -155,6 +164,7 @@ func (s *Session) Close(ctx context.Context) {
 		s.hookQueue.close(ctx)
 		s.saveUndeliveredEvents()
 	}
+
 	n := len(s.undeliveredHookEvents())
 	if n == 0 {
 		return
@@ -189,10 +199,12 @@ func (s *Session) loop(ctx context.Context) {
 	s.caughtUp = len(s.sources.paths) == 0 && s.stream == nil
 	wait := time.Millisecond // evaluate once even if no input arrives
 	for ctx.Err() == nil && !s.follower.Ended() && s.printErr == nil {
-		backlog, lastData := s.stream != nil && !s.stream.CaughtUp(), s.sources.lastData
+		backlog := s.stream != nil && !s.stream.CaughtUp()
+		lastData := s.sources.lastData
 		s.follower.Wait(ctx, wait)
 		more := s.read()
 		wait = 0
+
 		awaitsStream := !s.caughtUp && s.stream != nil
 		gotData := s.sources.lastData != lastData
 		if awaitsStream && (backlog || gotData) {
@@ -202,18 +214,22 @@ func (s *Session) loop(ctx context.Context) {
 		if more && (!s.caughtUp || time.Since(s.evaluatedAt) < maxStaleness) {
 			continue
 		}
+
 		if !s.caughtUp {
 			s.caughtUp = true
 			s.sources.drainUnfollowedFiles()
 			s.reading.SettleTimeRange(s.sources.summaries())
 		}
+
 		if s.evaluationDue() {
-			if wait = time.Until(s.throttledUntil); wait > 0 {
+			wait = time.Until(s.throttledUntil)
+			if wait > 0 {
 				continue
 			}
 			s.waitForRelatedLines(ctx)
 			s.evaluate()
 		}
+
 		if s.needsSave() && time.Since(s.savedAt) >= saveInterval {
 			s.save()
 		}
@@ -242,7 +258,8 @@ func (s *Session) waitForRelatedLines(ctx context.Context) {
 	for deadline := time.Now().Add(10 * s.cfg.Settle); time.Now().Before(deadline) && ctx.Err() == nil; {
 		before := s.newMatches
 		s.follower.Wait(ctx, s.cfg.Settle)
-		if s.read(); s.newMatches == before {
+		s.read()
+		if s.newMatches == before {
 			return
 		}
 	}
@@ -270,10 +287,12 @@ func (s *Session) refreshDue() bool {
 func (s *Session) idleTimeout() time.Duration {
 	var timeout time.Duration
 	wakeIn := func(d time.Duration) {
-		if d = max(d, time.Millisecond); timeout == 0 || d < timeout {
+		d = max(d, time.Millisecond)
+		if timeout == 0 || d < timeout {
 			timeout = d
 		}
 	}
+
 	if s.recheckAfter > 0 {
 		wakeIn(time.Until(s.evaluatedAt.Add(s.recheckAfter)))
 	}

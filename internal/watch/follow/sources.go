@@ -58,6 +58,7 @@ func newSourceSet(cfg Config, reading *analysis.Session, emit func(*event.Event)
 			return cfg.IsOutput != nil && cfg.IsOutput(name)
 		},
 	}
+
 	for _, p := range cfg.Paths {
 		switch {
 		case p == "-":
@@ -171,10 +172,13 @@ func (set *sourceSet) end(f *File) {
 	if src == nil {
 		return
 	}
+
 	delete(set.byFile, f)
 	set.active = slices.DeleteFunc(set.active, func(s *source) bool { return s == src })
 	p := src.position() // the next run may find a rotated file again
-	p.Done, p.Offset, p.Summary = true, f.Offset, src.parser.End()
+	p.Done = true
+	p.Offset = f.Offset
+	p.Summary = src.parser.End()
 	set.finished = append(set.finished, p)
 	if len(set.finished) > maxFinishedSources {
 		set.finished = slices.Delete(set.finished, 0, 1)
@@ -203,6 +207,7 @@ func (set *sourceSet) rotateSourceNamed(name string) {
 			}
 		}
 	}
+
 	if rename == nil {
 		return
 	}

@@ -47,55 +47,61 @@ func readState(name string) (*state, error) {
 	if err == nil && (!info.Mode().IsRegular() || info.Size() > maxStateBytes) { // opening a pipe could block
 		return nil, invalid
 	}
+
 	data, err := fileio.ReadText(name, maxStateBytes)
 	if err != nil {
 		return nil, err
 	}
-	st := &state{}
-	if err := json.Unmarshal(data, st); err != nil {
+
+	saved := &state{}
+	if err := json.Unmarshal(data, saved); err != nil {
 		return nil, fmt.Errorf("%w: %w", invalid, err)
 	}
-	if st.Schema != stateSchema {
-		return nil, fmt.Errorf("%s has schema %q, want %q; remove it to start over", name, st.Schema, stateSchema)
+	if saved.Schema != stateSchema {
+		return nil, fmt.Errorf("%s has schema %q, want %q; remove it to start over", name, saved.Schema, stateSchema)
 	}
-	for _, p := range st.Sources {
+	for _, p := range saved.Sources {
 		if p != nil && (p.Offset < 0 || p.HeadLen < 0 || p.HeadLen > HeadSize) {
 			return nil, invalid
 		}
 	}
-	return st, nil
+	return saved, nil
 }
 
 // restore continues from the state file, if it exists.
 func (s *Session) restore() error {
-	st, err := readState(s.cfg.StateFile)
+	saved, err := readState(s.cfg.StateFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	s.unprinted, s.heldBack = st.OutputEvents, st.HookEvents
-	if st.Ledger != nil && st.Ledger.Incidents != nil {
-		s.ledger = st.Ledger
+
+	s.unprinted = saved.OutputEvents
+	s.heldBack = saved.HookEvents
+	if saved.Ledger != nil && saved.Ledger.Incidents != nil {
+		s.ledger = saved.Ledger
 		s.ledger.migrate(currentIDs(s.cfg.Analysis.Rules))
 	}
+
 	if s.cfg.Store != nil { // the store still has the lines, so they are read again
 		return nil
 	}
 	var history intake.Saved
-	if err := json.Unmarshal(st.History, &history); err != nil && st.History != nil {
+	if err := json.Unmarshal(saved.History, &history); err != nil && saved.History != nil {
 		return fmt.Errorf("%s is not a zlog state file: %w", s.cfg.StateFile, err)
 	}
-	addYears(st.Sources, history.Streams, s.cfg.Analysis.Limits.Calendar)
-	if st.Version != s.cfg.Analysis.Version {
-		s.ledger.reportedUntil = st.rewind(&history)
+	addYears(saved.Sources, history.Streams, s.cfg.Analysis.Limits.Calendar)
+	if saved.Version != s.cfg.Analysis.Version {
+		s.ledger.reportedUntil = saved.rewind(&history)
 	}
+
 	if err := s.reading.History.Restore(history); err != nil {
 		return fmt.Errorf("%s is damaged: %w; remove it to start over", s.cfg.StateFile, err)
 	}
-	s.reading.RestoreUnknown(st.Unknown)
-	s.sources.restore(st.Sources)
+	s.reading.RestoreUnknown(saved.Unknown)
+	s.sources.restore(saved.Sources)
 	return nil
 }
 
@@ -124,9 +130,12 @@ func (st *state) rewind(history *intake.Saved) (end time.Time) {
 		if !p.Done && p.locate() != "" {
 			rewound[p.Summary.Name] = true
 			delete(history.Warnings, p.Summary.Name)
-			p.Offset, p.Summary, p.Streams = 0, diagnosis.Source{Name: p.Summary.Name}, nil
+			p.Offset = 0
+			p.Summary = diagnosis.Source{Name: p.Summary.Name}
+			p.Streams = nil
 		}
 	}
+
 	history.Streams = slices.DeleteFunc(history.Streams, func(s intake.SavedStream) bool { return rewound[s.Source] })
 	for i := len(st.Unknown.Groups) - 1; i >= 0; i-- {
 		if rewound[st.Unknown.Groups[i].Group.Source] {
@@ -175,15 +184,18 @@ func (s *Session) save() {
 	st := state{Schema: stateSchema, Version: s.cfg.Analysis.Version, Ledger: s.ledger, Sources: []*position{}}
 	history := intake.Saved{Streams: []intake.SavedStream{}}
 	if s.cfg.Store == nil {
-		history, st.Sources = s.reading.History.Save(), s.sources.positions()
+		history = s.reading.History.Save()
+		st.Sources = s.sources.positions()
 		st.Unknown = s.reading.SaveUnknown()
 	}
+
 	var err error
 	if st.History, err = json.Marshal(history); err != nil {
 		s.savedAt = time.Now()
 		s.warnOnChange("--resume", err)
 		return
 	}
+
 	s.saved = st
 	s.saveUndeliveredEvents()
 }
@@ -193,7 +205,8 @@ func (s *Session) saveUndeliveredEvents() {
 	if s.saved.Schema == "" {
 		return
 	}
-	s.saved.OutputEvents, s.saved.HookEvents = s.unprinted, s.undeliveredHookEvents()
+	s.saved.OutputEvents = s.unprinted
+	s.saved.HookEvents = s.undeliveredHookEvents()
 	s.savedAt = time.Now()
 	data, err := json.Marshal(s.saved)
 	if err == nil {

@@ -94,15 +94,16 @@ func (f *Follower) handleNotification(e fsnotify.Event) {
 	default: // created, renamed, removed
 		delete(f.watcher.dirs, path)
 		if followed || f.opt.Wants == nil || f.opt.Wants(path) {
-			f.relist, f.checkAll = true, true
+			f.relist = true
+			f.checkAll = true
 		}
 	}
 }
 
 // markDirty schedules a read of the followed file with the given path, and reports whether there is one.
 func (f *Follower) markDirty(path string) bool {
-	for name, x := range f.files {
-		if x.cleanPath == path || x.realPath == path {
+	for name, file := range f.files {
+		if file.cleanPath == path || file.realPath == path {
 			f.dirty[name] = true
 			return true
 		}
@@ -117,6 +118,7 @@ func (f *Follower) refreshFiles() {
 			f.watcher.add(dir)
 		}
 	}
+
 	first := !f.listed
 	f.listed = true
 	clear(f.waiting)
@@ -126,9 +128,10 @@ func (f *Follower) refreshFiles() {
 			f.start(name, !first)
 		}
 	}
-	for name, x := range f.files {
-		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) && x.f != nil && f.currentName(x) == "" {
-			f.startDrainingRotated(x, name+".1") // keeping it open would keep its disk space allocated
+
+	for name, file := range f.files {
+		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) && file.f != nil && f.currentName(file) == "" {
+			f.startDrainingRotated(file, name+".1") // keeping it open would keep its disk space allocated
 		}
 	}
 }

@@ -41,13 +41,15 @@ func (c *ChunkCache) begin(sel Selection, all []Bucket) error {
 		return fmt.Errorf("create download cache: %w", err)
 	}
 	c.prune(time.Now().Add(-maxCacheAge), maxCacheBytes)
+
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q %d %d\n",
 		c.StoreKey, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
 	for _, b := range all {
 		fmt.Fprintf(h, "%q %d %d %d %d\n", b.Node, b.Count, b.Bytes, b.First.UnixNano(), b.Last.UnixNano())
 	}
-	c.queryHash, c.files = hex.EncodeToString(h.Sum(nil)[:12]), nil
+	c.queryHash = hex.EncodeToString(h.Sum(nil)[:12])
+	c.files = nil
 	return nil
 }
 
@@ -66,6 +68,7 @@ func (c *ChunkCache) prune(before time.Time, maxBytes int64) {
 	if err != nil {
 		return
 	}
+
 	var files []fs.FileInfo
 	for _, e := range entries {
 		if info, err := e.Info(); err == nil && info.Mode().IsRegular() && cacheFileName.MatchString(e.Name()) {
@@ -75,9 +78,11 @@ func (c *ChunkCache) prune(before time.Time, maxBytes int64) {
 	slices.SortFunc(files, func(a, b fs.FileInfo) int {
 		return cmp.Or(b.ModTime().Compare(a.ModTime()), cmp.Compare(a.Name(), b.Name()))
 	})
+
 	var sum int64
 	for _, f := range files {
-		if sum += f.Size(); sum > maxBytes || f.ModTime().Before(before) {
+		sum += f.Size()
+		if sum > maxBytes || f.ModTime().Before(before) {
 			_ = os.Remove(filepath.Join(c.Dir, f.Name()))
 		}
 	}
@@ -97,30 +102,34 @@ func (c *ChunkCache) load(s Span) ([]Line, bool) {
 		return nil, false
 	}
 	defer f.Close()
-	var ls []Line
-	if gob.NewDecoder(f).Decode(&ls) != nil {
+
+	var lines []Line
+	if gob.NewDecoder(f).Decode(&lines) != nil {
 		return nil, false
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.files = append(c.files, f.Name())
-	return ls, true
+	return lines, true
 }
 
 // save atomically writes the lines for s to the cache.
-func (c *ChunkCache) save(s Span, ls []Line) {
+func (c *ChunkCache) save(s Span, lines []Line) {
 	if c == nil {
 		return
 	}
+
 	f, err := os.CreateTemp(c.Dir, "new-*") // mode 0600
 	if err == nil {
-		if err = errors.Join(gob.NewEncoder(f).Encode(ls), f.Close()); err == nil {
+		if err = errors.Join(gob.NewEncoder(f).Encode(lines), f.Close()); err == nil {
 			err = os.Rename(f.Name(), c.chunkPath(s))
 		}
 		if err != nil {
 			_ = os.Remove(f.Name())
 		}
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.Err = cmp.Or(c.Err, err)

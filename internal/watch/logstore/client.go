@@ -66,6 +66,7 @@ type client struct {
 
 func newClient(base *url.URL, opt Options) (*client, error) {
 	c := &client{base: base, opt: opt}
+
 	o := &c.opt
 	o.RetryBudget = cmp.Or(o.RetryBudget, 2*time.Minute)
 	o.Timeout = cmp.Or(o.Timeout, time.Minute)
@@ -79,6 +80,7 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 	if o.Jitter == nil {
 		o.Jitter = rand.Float64
 	}
+
 	conf := &tls.Config{MinVersion: tls.VersionTLS12}
 	if o.CA != "" {
 		pem, err := os.ReadFile(o.CA)
@@ -92,6 +94,7 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 			return nil, fmt.Errorf("%s contains no PEM certificates", o.CA)
 		}
 	}
+
 	if (o.Cert == "") != (o.Key == "") {
 		return nil, errors.New("--store-cert and --store-key must be used together")
 	}
@@ -102,6 +105,7 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 		}
 		conf.Certificates = []tls.Certificate{pair}
 	}
+
 	c.http = &http.Client{
 		Transport: &http.Transport{
 			Proxy:               http.ProxyFromEnvironment,
@@ -178,10 +182,11 @@ var storageNodeDown = regexp.MustCompile(`connection refused|unexpected status c
 
 // isRetryable reports whether err may be temporary.
 func isRetryable(err error) bool {
-	var r *statusError
-	if errors.As(err, &r) {
-		return r.isRetryable()
+	var statusErr *statusError
+	if errors.As(err, &statusErr) {
+		return statusErr.isRetryable()
 	}
+
 	var cert *tls.CertificateVerificationError
 	var unknown x509.UnknownAuthorityError
 	switch {
@@ -190,16 +195,17 @@ func isRetryable(err error) bool {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, errIncomplete):
 		return true
 	}
-	var ue *url.Error // unwrap it, because it always implements net.Error
-	if errors.As(err, &ue) {
-		err = ue.Err
+
+	var urlErr *url.Error // unwrap it, because it always implements net.Error
+	if errors.As(err, &urlErr) {
+		err = urlErr.Err
 	}
 	var dns *net.DNSError
 	if errors.As(err, &dns) && dns.IsNotFound {
 		return false
 	}
-	var ne net.Error
-	return errors.As(err, &ne) || errors.Is(err, io.EOF)
+	var netErr net.Error
+	return errors.As(err, &netErr) || errors.Is(err, io.EOF)
 }
 
 // isRetryable reports whether the store may answer the same request differently later.
@@ -257,6 +263,7 @@ func (c *client) do(ctx context.Context, q request, read func(io.Reader) error) 
 		if !isRetryable(err) {
 			return c.wrapError(err)
 		}
+
 		wait := c.retryDelay(try, err)
 		isOutOfTime := c.opt.Now().Add(wait).After(end)
 		staysUnreachable := isDialError(err) && try+1 >= maxDialAttempts
@@ -302,6 +309,7 @@ func (c *client) waitForRateLimit(ctx context.Context) error {
 	if c.opt.Rate <= 0 {
 		return ctx.Err()
 	}
+
 	c.mu.Lock()
 	now := c.opt.Now()
 	at := c.next
@@ -310,6 +318,7 @@ func (c *client) waitForRateLimit(ctx context.Context) error {
 	}
 	c.next = at.Add(time.Duration(float64(time.Second) / c.opt.Rate))
 	c.mu.Unlock()
+
 	if at.After(now) {
 		return c.opt.Sleep(ctx, at.Sub(now))
 	}
@@ -320,21 +329,30 @@ func (c *client) waitForRateLimit(ctx context.Context) error {
 func (c *client) newHTTPRequest(ctx context.Context, q request) (*http.Request, error) {
 	u := *c.base
 	u.Path += q.path
-	method, body, kind := http.MethodPost, io.Reader(nil), ""
+
+	method := http.MethodPost
+	var body io.Reader
+	contentType := ""
 	switch {
 	case q.get:
-		method, u.RawQuery = http.MethodGet, q.form.Encode()
+		method = http.MethodGet
+		u.RawQuery = q.form.Encode()
 	case q.json != nil:
-		body, kind, u.RawQuery = bytes.NewReader(q.json), "application/json", q.form.Encode()
+		body = bytes.NewReader(q.json)
+		contentType = "application/json"
+		u.RawQuery = q.form.Encode()
 	default:
-		body, kind = strings.NewReader(q.form.Encode()), "application/x-www-form-urlencoded"
+		body = strings.NewReader(q.form.Encode())
+		contentType = "application/x-www-form-urlencoded"
 	}
+
 	r, err := http.NewRequestWithContext(ctx, method, u.String(), body)
 	if err != nil {
 		return nil, err
 	}
-	if kind != "" {
-		r.Header.Set("Content-Type", kind)
+
+	if contentType != "" {
+		r.Header.Set("Content-Type", contentType)
 	}
 	r.Header.Set("User-Agent", c.opt.UserAgent)
 	// A nil value is not sent, but lets net/http retry if an idle connection was closed.
@@ -346,11 +364,13 @@ func (c *client) newHTTPRequest(ctx context.Context, q request) (*http.Request, 
 func (c *client) attempt(ctx context.Context, q request, read func(io.Reader) error) error {
 	ctx, cancel := context.WithTimeout(ctx, c.opt.Timeout)
 	defer cancel()
+
 	r, err := c.newHTTPRequest(ctx, q)
 	if err != nil {
 		return err
 	}
 	c.setTenant(r)
+
 	resp, err := c.http.Do(r)
 	if err != nil {
 		return err
@@ -368,19 +388,22 @@ var echoedQuery = regexp.MustCompile(`(?s)cannot execute query \[.*\]: |; query=
 // newStatusError returns a statusError with the message from an unsuccessful response.
 func newStatusError(resp *http.Response) error {
 	text, _ := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
-	r := &statusError{status: resp.StatusCode}
+	statusErr := &statusError{status: resp.StatusCode}
 	if outer := gjson.GetBytes(text, "error"); outer.Get("reason").Type == gjson.String { // Elasticsearch
-		why, root := outer.Get("reason").Str, rootCause(outer)
+		why := outer.Get("reason").Str
+		root := rootCause(outer)
 		if reason := root.Get("reason").Str; reason != why {
 			why += " " + reason
 		}
-		text, r.errorType = []byte(why), root.Get("type").Str
+		text = []byte(why)
+		statusErr.errorType = root.Get("type").Str
 	}
-	r.text = sanitize(echoedQuery.ReplaceAllString(string(text), ""))
+
+	statusErr.text = sanitize(echoedQuery.ReplaceAllString(string(text), ""))
 	if n, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && n > 0 {
-		r.retryAfter = time.Duration(n) * time.Second
+		statusErr.retryAfter = time.Duration(n) * time.Second
 	}
-	return r
+	return statusErr
 }
 
 // rootCause returns what underlies an Elasticsearch error. An error in merging the shards' results has no root_cause.

@@ -80,31 +80,36 @@ func Netrc(name, host string) (Credential, error) {
 	if err != nil {
 		return Credential{}, err
 	}
-	entries, at := map[string]map[string]string{}, "" // by machine; "" is the default entry
+
+	entries := map[string]map[string]string{} // by machine; "" is the default entry
+	machine := ""
 	for words := strings.Fields(string(text)); len(words) > 1; {
 		key, value := words[0], words[1]
 		if key == "default" {
-			at, words = "", words[1:]
+			machine = ""
+			words = words[1:]
 			continue
 		}
-		if words = words[2:]; key == "machine" {
-			at = value
+		words = words[2:]
+		if key == "machine" {
+			machine = value
 		}
-		if entries[at] == nil {
-			entries[at] = map[string]string{}
+		if entries[machine] == nil {
+			entries[machine] = map[string]string{}
 		}
-		entries[at][key] = cmp.Or(entries[at][key], value) // the first value wins
+		entries[machine][key] = cmp.Or(entries[machine][key], value) // the first value wins
 	}
+
 	entry, known := entries[host]
 	if !known {
 		entry = entries[""]
 	}
-	got := Credential{token: entry["token"], user: entry["login"], password: entry["password"]}
+	credential := Credential{token: entry["token"], user: entry["login"], password: entry["password"]}
 	if key := entry["apikey"]; key != "" {
-		got = APIKey(key)
+		credential = APIKey(key)
 	}
-	if !got.IsSet() {
-		return got, fmt.Errorf("%s has no entry for machine %s", name, host)
+	if !credential.IsSet() {
+		return credential, fmt.Errorf("%s has no entry for machine %s", name, host)
 	}
-	return got, nil
+	return credential, nil
 }

@@ -44,13 +44,13 @@ var levelFields = []string{"level", "log.level", "severity", "lvl"}
 // isParsedRecord reports whether a document is a log record that was split into fields. VictoriaLogs adds a level to
 // every journal entry, so for those a level alone is not enough.
 func isParsedRecord(fields []field) bool {
-	level, journal, more := false, false, false
+	var hasLevel, isJournalEntry, hasOtherRecordField bool
 	for _, f := range fields {
-		level = level || slices.Contains(levelFields, f.key)
-		journal = journal || f.key == "PRIORITY"
-		more = more || f.key == "msg" || f.key == "file" || f.key == "func"
+		hasLevel = hasLevel || slices.Contains(levelFields, f.key)
+		isJournalEntry = isJournalEntry || f.key == "PRIORITY"
+		hasOtherRecordField = hasOtherRecordField || f.key == "msg" || f.key == "file" || f.key == "func"
 	}
-	return level && (more || !journal)
+	return hasLevel && (hasOtherRecordField || !isJournalEntry)
 }
 
 // isShipperField reports whether key is added by a shipper or store rather than logged by the application.
@@ -92,7 +92,7 @@ func flatten(doc gjson.Result, prefix string, out []field) []field {
 // originalLine reconstructs the log line that a document was created from. labels are fields to leave out. at is the
 // document's timestamp, which is used if the record has none.
 func originalLine(fields []field, labels []string, at string) string {
-	first, msg := "", ""
+	msgKey, msg := "", ""
 	for _, key := range lineFields {
 		v, ok := lookupField(fields, key)
 		if !ok || v.Type != gjson.String {
@@ -102,9 +102,10 @@ func originalLine(fields []field, labels []string, at string) string {
 			return trimNewline(v.Str)
 		}
 		if msg == "" && v.Str != "" {
-			first, msg = key, v.Str
+			msgKey, msg = key, v.Str
 		}
 	}
+
 	if below := nestedRecord(fields); below != nil {
 		text, _ := lookupField(below, "msg")
 		return encodeRecord(below, text.Str, at)
@@ -112,12 +113,13 @@ func originalLine(fields []field, labels []string, at string) string {
 	if !isParsedRecord(fields) {
 		return trimNewline(msg)
 	}
+
 	// Prefer the record's own msg to VictoriaLogs' placeholder, "missing _msg field".
 	if v, ok := lookupField(fields, "msg"); ok && v.Type == gjson.String {
-		first, msg = "msg", v.Str
+		msgKey, msg = "msg", v.Str
 	}
 	return encodeRecord(slices.DeleteFunc(fields, func(f field) bool {
-		if f.key == first { // it is written as the message
+		if f.key == msgKey { // it is written as the message
 			return true
 		}
 		addedByShipper := originalFieldNames[f.key] == "" && isShipperField(f.key)
@@ -152,6 +154,7 @@ func nestedRecord(fields []field) []field {
 		if _, ok := lookupField(fields, prefix+"level"); !ok {
 			continue
 		}
+
 		var out []field
 		for _, f := range fields {
 			if key, ok := strings.CutPrefix(f.key, prefix); ok {
@@ -174,23 +177,25 @@ func trimNewline(s string) string { return strings.TrimRight(s, "\r\n") }
 
 // encodeRecord encodes fields as a JSON record. Keys are sorted, so that a document always yields the same line.
 func encodeRecord(fields []field, msg, at string) string {
-	m := map[string]json.RawMessage{}
+	record := map[string]json.RawMessage{}
 	for _, f := range fields {
-		m[cmp.Or(originalFieldNames[f.key], f.key)] = json.RawMessage(f.value.Raw)
+		record[cmp.Or(originalFieldNames[f.key], f.key)] = json.RawMessage(f.value.Raw)
 	}
+
 	put := func(key, v string) {
 		var b bytes.Buffer
 		e := json.NewEncoder(&b)
 		e.SetEscapeHTML(false)
 		if e.Encode(v) == nil {
-			m[key] = bytes.TrimSpace(b.Bytes())
+			record[key] = bytes.TrimSpace(b.Bytes())
 		}
 	}
 	put("msg", msg)
-	if _, ok := m["time"]; !ok {
+	if _, ok := record["time"]; !ok {
 		put("time", at)
 	}
-	out, err := json.Marshal(m)
+
+	out, err := json.Marshal(record)
 	if err != nil {
 		return msg
 	}

@@ -32,37 +32,41 @@ type timestampGroup struct {
 }
 
 // groupByTimestamp groups the lines of one node, which must be in time order, by timestamp.
-func groupByTimestamp(ls []Line) []timestampGroup {
+func groupByTimestamp(lines []Line) []timestampGroup {
 	var out []timestampGroup
-	for i := 0; i < len(ls); {
-		n := map[string]int{}
+	for i := 0; i < len(lines); {
+		copies := map[string]int{}
 		k := i
-		for ; k < len(ls) && ls[k].Time == ls[i].Time; k++ {
-			n[ls[k].Text]++
+		for ; k < len(lines) && lines[k].Time == lines[i].Time; k++ {
+			copies[lines[k].Text]++
 		}
-		m := timestampGroup{from: i, to: k, distinct: len(n), minCopies: k - i}
-		for _, c := range n {
-			m.minCopies = min(m.minCopies, c)
+
+		group := timestampGroup{from: i, to: k, distinct: len(copies), minCopies: k - i}
+		for _, c := range copies {
+			group.minCopies = min(group.minCopies, c)
 		}
-		out = append(out, m)
+		out = append(out, group)
 		i = k
 	}
 	return out
 }
 
-// findDuplicateRanges returns the ranges in which the lines of one node are stored more than once. ls must be in time
-// order.
-func findDuplicateRanges(ls []Line) []duplicateRange {
-	all := groupByTimestamp(ls)
+// findDuplicateRanges returns the ranges in which the lines of one node are stored more than once. The lines must be in
+// time order.
+func findDuplicateRanges(lines []Line) []duplicateRange {
+	groups := groupByTimestamp(lines)
 	var out []duplicateRange
-	for i := 0; i < len(all); {
-		k, texts, least := i, 0, maxCopies
-		for ; k < len(all) && all[k].minCopies > 1; k++ {
-			texts, least = texts+all[k].distinct, min(least, all[k].minCopies)
+	for i := 0; i < len(groups); {
+		k := i
+		distinct := 0
+		minCopies := maxCopies
+		for ; k < len(groups) && groups[k].minCopies > 1; k++ {
+			distinct = distinct + groups[k].distinct
+			minCopies = min(minCopies, groups[k].minCopies)
 		}
-		if texts >= minDuplicateRun || texts >= minWholeChunkRun && k-i == len(all) {
-			span := Span{time.Unix(0, ls[all[i].from].Time), time.Unix(0, ls[all[k-1].from].Time+1)}
-			out = append(out, duplicateRange{span, least})
+		if distinct >= minDuplicateRun || distinct >= minWholeChunkRun && k-i == len(groups) {
+			span := Span{time.Unix(0, lines[groups[i].from].Time), time.Unix(0, lines[groups[k-1].from].Time+1)}
+			out = append(out, duplicateRange{span, minCopies})
 		}
 		i = max(k, i+1)
 	}
@@ -71,32 +75,34 @@ func findDuplicateRanges(ls []Line) []duplicateRange {
 
 // removeDuplicates removes the extra copies within the given ranges from one node's lines, which must be in time order.
 // It returns the remaining lines and the number removed. A line that was logged n times still appears n times.
-func removeDuplicates(ls []Line, ranges []duplicateRange) ([]Line, int64) {
+func removeDuplicates(lines []Line, ranges []duplicateRange) ([]Line, int64) {
 	if len(ranges) == 0 {
-		return ls, 0
+		return lines, 0
 	}
-	out := make([]Line, 0, len(ls))
-	for _, m := range groupByTimestamp(ls) {
-		times := 1
+
+	out := make([]Line, 0, len(lines))
+	for _, group := range groupByTimestamp(lines) {
+		copies := 1
 		for _, s := range ranges {
-			if at := time.Unix(0, ls[m.from].Time); !at.Before(s.span.From) && at.Before(s.span.To) {
-				times = s.copies
+			if at := time.Unix(0, lines[group.from].Time); !at.Before(s.span.From) && at.Before(s.span.To) {
+				copies = s.copies
 			}
 		}
-		had := map[string]int{}
-		for _, l := range ls[m.from:m.to] {
-			if had[l.Text]%times == 0 {
+
+		seen := map[string]int{}
+		for _, l := range lines[group.from:group.to] {
+			if seen[l.Text]%copies == 0 {
 				out = append(out, l)
 			}
-			had[l.Text]++
+			seen[l.Text]++
 		}
 	}
-	return out, int64(len(ls) - len(out))
+	return out, int64(len(lines) - len(out))
 }
 
 // dedupe removes duplicate lines from a chunk and counts them for each node.
-func (r *fetchRun) dedupe(ls []Line) []Line {
-	return transformPerNode(ls, func(node string, own []Line) []Line {
+func (r *fetchRun) dedupe(lines []Line) []Line {
+	return transformPerNode(lines, func(node string, own []Line) []Line {
 		found := findDuplicateRanges(own)
 		own, n := removeDuplicates(own, found)
 		if of := r.nodes[node]; of != nil && n > 0 {
@@ -108,9 +114,9 @@ func (r *fetchRun) dedupe(ls []Line) []Line {
 }
 
 // transformPerNode applies transform to the lines of each node separately, and merges the results in time order.
-func transformPerNode(ls []Line, transform func(node string, own []Line) []Line) []Line {
+func transformPerNode(lines []Line, transform func(node string, own []Line) []Line) []Line {
 	nodes := map[string][]Line{}
-	for _, l := range ls {
+	for _, l := range lines {
 		nodes[l.Node] = append(nodes[l.Node], l)
 	}
 	var out []Line

@@ -80,10 +80,12 @@ func (e *elastic) post(ctx context.Context, path string, form url.Values, body a
 // so only the total reveals it. Skipped shards are included in the successful ones.
 func checkComplete(response gjson.Result) error {
 	shards, clusters := response.Get("_shards"), response.Get("_clusters")
-	total, missing := shards.Get("total").Int(), shards.Get("failed").Int()
+	total := shards.Get("total").Int()
+	missing := shards.Get("failed").Int()
 	if successful := shards.Get("successful"); successful.Exists() {
 		missing = max(missing, total-successful.Int())
 	}
+
 	switch {
 	case missing > 0:
 		reason := cmp.Or(sanitize(shards.Get("failures.0.reason.reason").String()), "check for unassigned shards")
@@ -143,6 +145,7 @@ func (e *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes
 	if !slices.Contains(names, sel.Label) {
 		names = []string{sel.Label}
 	}
+
 	key := names[0] + "\x00" + sel.Query
 	e.mu.Lock()
 	known := e.fields[key]
@@ -150,6 +153,7 @@ func (e *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes
 	if known != nil {
 		return known, nil
 	}
+
 	form := url.Values{
 		"fields": {strings.Join(names, ",") + "," + strings.Join(names, ".keyword,") + ".keyword,func,json.func"},
 	}
@@ -158,28 +162,31 @@ func (e *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes
 	if err != nil {
 		return nil, err
 	}
-	out := fieldTypes{}
-	caps.Get("fields").ForEach(func(name, of gjson.Result) bool {
-		of.ForEach(func(kind, c gjson.Result) bool {
-			if !c.Get("searchable").Bool() || kind.Str == "unmapped" || kind.Str == "object" || kind.Str == "nested" {
+
+	types := fieldTypes{}
+	caps.Get("fields").ForEach(func(name, byType gjson.Result) bool {
+		byType.ForEach(func(kind, info gjson.Result) bool {
+			if !info.Get("searchable").Bool() ||
+				kind.Str == "unmapped" || kind.Str == "object" || kind.Str == "nested" {
 				return true
 			}
-			if out[name.Str] == nil {
-				out[name.Str] = map[string][]string{}
+			if types[name.Str] == nil {
+				types[name.Str] = map[string][]string{}
 			}
 			indices := []string{}
-			for _, i := range c.Get("indices").Array() {
+			for _, i := range info.Get("indices").Array() {
 				indices = append(indices, i.Str)
 			}
-			out[name.Str][kind.Str] = indices
+			types[name.Str][kind.Str] = indices
 			return true
 		})
 		return true
 	})
+
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.fields[key] = out
-	return out, nil
+	e.fields[key] = types
+	return types, nil
 }
 
 // aggregationField returns the name under which the node label of sel can be aggregated.
@@ -231,6 +238,7 @@ func (e *elastic) Histogram(ctx context.Context, sel Selection, width time.Durat
 	if err != nil {
 		return nil, err
 	}
+
 	ends := dict{"first": dict{"min": dict{"field": "@timestamp"}}, "last": dict{"max": dict{"field": "@timestamp"}}}
 	interval := fmt.Sprintf("%ds", max(1, int64(width/time.Second)))
 	times := dict{
@@ -238,6 +246,7 @@ func (e *elastic) Histogram(ctx context.Context, sel Selection, width time.Durat
 		"aggs":           ends,
 	}
 	nodes := dict{"terms": dict{"field": label, "size": elasticMaxNodes}, "aggs": dict{"times": times}}
+
 	query := boolQuery(e.filters(sel, label))
 	response, err := e.search(ctx, dict{"size": 0, "query": query, "aggs": dict{"nodes": nodes}})
 	if err != nil {
@@ -246,6 +255,7 @@ func (e *elastic) Histogram(ctx context.Context, sel Selection, width time.Durat
 	if response.Get("aggregations.nodes.sum_other_doc_count").Int() > 0 {
 		return nil, fmt.Errorf("more than %d nodes; select one cluster with --query", elasticMaxNodes)
 	}
+
 	var out []Bucket
 	response.Get("aggregations.nodes.buckets").ForEach(func(_, node gjson.Result) bool {
 		node.Get("times.buckets").ForEach(func(_, b gjson.Result) bool {
@@ -276,22 +286,26 @@ func (e *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 		if err != nil {
 			return out, err
 		}
-		page := len(out)
-		for _, h := range response.Get("hits.hits").Array() {
-			l, err := e.parseHit(sel, h)
+
+		pageStart := len(out)
+		for _, hit := range response.Get("hits.hits").Array() {
+			l, err := e.parseHit(sel, hit)
 			if err != nil {
 				return out, err
 			}
 			out = append(out, l)
 		}
-		if len(out)-page < size {
+		if len(out)-pageStart < size {
 			return out, nil
 		}
+
 		last := out[len(out)-1].Time
-		from := page + slices.IndexFunc(out[page:], func(l Line) bool { return l.Time == last })
-		switch out = out[:from]; {
-		case from > page:
-			sel.Span.From, size = time.Unix(0, last), elasticPageSize
+		from := pageStart + slices.IndexFunc(out[pageStart:], func(l Line) bool { return l.Time == last })
+		out = out[:from]
+		switch {
+		case from > pageStart:
+			sel.Span.From = time.Unix(0, last)
+			size = elasticPageSize
 		case size < elasticMaxPageSize:
 			size = elasticMaxPageSize
 		default:
@@ -332,15 +346,17 @@ func (e *elastic) searchInWriteOrder(ctx context.Context, body dict) (gjson.Resu
 }
 
 // parseHit converts a search hit to a Line.
-func (e *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
-	source := h.Get("_source")
-	at := h.Get("sort.0")
+func (e *elastic) parseHit(sel Selection, hit gjson.Result) (Line, error) {
+	source := hit.Get("_source")
+	at := hit.Get("sort.0")
 	if !source.IsObject() || at.Type != gjson.Number {
-		return Line{}, wrapIncomplete(fmt.Errorf("document without _source or timestamp: %s", sanitize(h.Raw)))
+		return Line{}, wrapIncomplete(fmt.Errorf("document without _source or timestamp: %s", sanitize(hit.Raw)))
 	}
+
 	fields := flatten(source, "", nil)
 	label := strings.TrimSuffix(sel.Label, ".keyword")
-	node, stamp := sel.Node, ""
+	node := sel.Node
+	stamp := ""
 	for _, f := range fields {
 		switch f.key {
 		// In OpenTelemetry's mapping, attributes can be searched without their prefix but are stored with it.
@@ -364,6 +380,7 @@ func (e *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 	if err != nil {
 		return nil, err
 	}
+
 	response, err := e.search(ctx, dict{"size": 0, "query": boolQuery(e.filters(sel, sel.Label)),
 		"aggs": dict{"values": dict{"terms": dict{"field": by, "size": elasticMaxValues}}}})
 	if err != nil {
@@ -372,6 +389,7 @@ func (e *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 	if response.Get("aggregations.values.sum_other_doc_count").Int() > 0 {
 		return nil, fmt.Errorf("more than %d values of %q; select fewer with --query", elasticMaxValues, label)
 	}
+
 	var out []string
 	for _, b := range response.Get("aggregations.values.buckets").Array() {
 		out = append(out, b.Get("key").String())

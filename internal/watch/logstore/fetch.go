@@ -72,52 +72,59 @@ type fetchRun struct {
 func (f *Fetch) Run(ctx context.Context) ([]NodeStats, []MissingRange, error) {
 	f.ChunkLines = cmp.Or(f.ChunkLines, defaultChunkLines)
 	f.duplicates = map[string][]duplicateRange{}
-	r := &fetchRun{Fetch: f, nodes: map[string]*NodeStats{}}
-	first := max(2*time.Second, (f.Sel.Span.To.Sub(f.Sel.Span.From) / 600).Truncate(time.Second))
-	all, err := r.histogram(ctx, f.Sel, first)
+	run := &fetchRun{Fetch: f, nodes: map[string]*NodeStats{}}
+
+	firstWidth := max(2*time.Second, (f.Sel.Span.To.Sub(f.Sel.Span.From) / 600).Truncate(time.Second))
+	buckets, err := run.histogram(ctx, f.Sel, firstWidth)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	// The span may cover years, so repeat the histogram for the range that actually has lines.
-	if len(all) > 0 {
+	if len(buckets) > 0 {
 		narrow := f.Sel
-		narrow.Span = Span{all[0].First, all[0].Last}
-		for _, b := range all {
-			narrow.Span.From, narrow.Span.To = earlier(narrow.Span.From, b.First), later(narrow.Span.To, b.Last)
+		narrow.Span = Span{buckets[0].First, buckets[0].Last}
+		for _, b := range buckets {
+			narrow.Span.From = earlier(narrow.Span.From, b.First)
+			narrow.Span.To = later(narrow.Span.To, b.Last)
 		}
 		narrow.Span.From = later(narrow.Span.From.Add(-time.Microsecond), f.Sel.Span.From)
 		narrow.Span.To = earlier(narrow.Span.To.Add(time.Microsecond), f.Sel.Span.To)
-		if w := bucketWidth(narrow.Span); w < first {
-			if all, err = r.histogram(ctx, narrow, w); err != nil {
+		if w := bucketWidth(narrow.Span); w < firstWidth {
+			if buckets, err = run.histogram(ctx, narrow, w); err != nil {
 				return nil, nil, err
 			}
 		}
 		f.Sel = narrow
 	}
-	f.Buckets = all
+	f.Buckets = buckets
+
 	var stored int64
-	for _, b := range all {
-		n := r.nodes[b.Node]
+	for _, b := range buckets {
+		n := run.nodes[b.Node]
 		if n == nil {
 			n = &NodeStats{Name: b.Node}
-			r.nodes[b.Node] = n
+			run.nodes[b.Node] = n
 		}
-		n.Stored, n.Bytes = n.Stored+b.Count, n.Bytes+b.Bytes
+		n.Stored = n.Stored + b.Count
+		n.Bytes = n.Bytes + b.Bytes
 		stored += b.Count
 	}
-	if err := f.Cache.begin(f.Sel, all); err != nil {
+
+	if err := f.Cache.begin(f.Sel, buckets); err != nil {
 		return nil, nil, err
 	}
-	err = r.fetchAll(ctx, splitIntoChunks(f.Sel.Span, all, f.ChunkLines), stored)
-	if err == nil && len(r.missing) == 0 {
+	err = run.fetchAll(ctx, splitIntoChunks(f.Sel.Span, buckets, f.ChunkLines), stored)
+	if err == nil && len(run.missing) == 0 {
 		f.Cache.removeAll()
 	}
+
 	var nodes []NodeStats
-	for _, n := range r.nodes {
+	for _, n := range run.nodes {
 		nodes = append(nodes, *n)
 	}
 	slices.SortFunc(nodes, func(a, b NodeStats) int { return cmp.Compare(a.Name, b.Name) })
-	return nodes, r.missing, err
+	return nodes, run.missing, err
 }
 
 // Histogram calls store.Histogram, in several requests if the span is too large for the store.
@@ -127,18 +134,21 @@ func Histogram(ctx context.Context, store Store, sel Selection, width time.Durat
 
 // histogram calls Store.Histogram, and splits the span at a bucket boundary if it is too large for the store.
 func (r *fetchRun) histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	all, err := r.Store.Histogram(ctx, sel, width)
+	buckets, err := r.Store.Histogram(ctx, sel, width)
 	mid := sel.Span.From.Add(sel.Span.To.Sub(sel.Span.From) / 2).Truncate(width)
 	if r.trackConsecutiveTimeouts(err) > 1 || !shouldSplit(err) || !mid.After(sel.Span.From) {
-		return all, err
+		return buckets, err
 	}
-	a, b := sel, sel
-	a.Span.To, b.Span.From = mid, mid
-	if all, err = r.histogram(ctx, a, width); err != nil {
+
+	before := sel
+	after := sel
+	before.Span.To = mid
+	after.Span.From = mid
+	if buckets, err = r.histogram(ctx, before, width); err != nil {
 		return nil, err
 	}
-	rest, err := r.histogram(ctx, b, width)
-	return append(all, rest...), err
+	rest, err := r.histogram(ctx, after, width)
+	return append(buckets, rest...), err
 }
 
 // trackConsecutiveTimeouts records the outcome of a request and returns the number of consecutive timeouts. Each
@@ -181,8 +191,11 @@ func splitIntoChunks(s Span, buckets []Bucket, maxLines int64) []chunk {
 			out = append(out, c)
 			c = chunk{span: Span{From: start}}
 		}
-		c.lines, c.buckets, buckets = c.lines+lines, append(c.buckets, buckets[:n]...), buckets[n:]
+		c.lines = c.lines + lines
+		c.buckets = append(c.buckets, buckets[:n]...)
+		buckets = buckets[n:]
 	}
+
 	if c.lines == 0 {
 		return out
 	}
@@ -198,7 +211,9 @@ func leadingOverlap(buckets []Bucket) (n int, lines int64) {
 		if n > 0 && b.First.Add(-b.Margin).After(end) {
 			break
 		}
-		n, lines, end = n+1, lines+b.Count, later(end, b.Last.Add(b.Margin))
+		n = n + 1
+		lines = lines + b.Count
+		end = later(end, b.Last.Add(b.Margin))
 	}
 	return n, lines
 }
@@ -211,13 +226,14 @@ type chunkResult struct {
 }
 
 // fetchAll fetches the chunks concurrently and emits their lines in order.
-func (r *fetchRun) fetchAll(ctx context.Context, cs []chunk, stored int64) error {
+func (r *fetchRun) fetchAll(ctx context.Context, chunks []chunk, stored int64) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	queue := make(chan chan chunkResult, workers)
 	go func() {
 		defer close(queue)
-		for _, c := range cs {
+		for _, c := range chunks {
 			result := make(chan chunkResult, 1)
 			select {
 			case queue <- result: // bounds the chunks that are in flight or waiting to be emitted
@@ -227,22 +243,25 @@ func (r *fetchRun) fetchAll(ctx context.Context, cs []chunk, stored int64) error
 			go func() { result <- r.fetchCached(ctx, c) }()
 		}
 	}()
+
 	var done int64
 	for result := range queue {
-		g := <-result
+		fetched := <-result
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if g.err != nil {
-			r.addMissing(g.span, g.err)
+		if fetched.err != nil {
+			r.addMissing(fetched.span, fetched.err)
 		}
-		g.lines = r.dedupe(g.lines)
-		for _, l := range g.lines {
+
+		fetched.lines = r.dedupe(fetched.lines)
+		for _, l := range fetched.lines {
 			if err := r.Emit(l); err != nil {
 				return err
 			}
 		}
-		done += g.chunk.lines
+
+		done += fetched.chunk.lines
 		if r.Progress != nil {
 			r.Progress(done, stored)
 		}
@@ -263,36 +282,38 @@ func (r *fetchRun) addMissing(s Span, why error) {
 // fetchCached returns a chunk from the cache if possible. Otherwise it fetches the chunk, and caches it if it is
 // complete.
 func (r *fetchRun) fetchCached(ctx context.Context, c chunk) chunkResult {
-	if ls, ok := r.Cache.load(c.span); ok {
-		return chunkResult{chunk: c, lines: ls}
+	if lines, ok := r.Cache.load(c.span); ok {
+		return chunkResult{chunk: c, lines: lines}
 	}
-	g := r.fetchCounted(ctx, c)
-	if g.err == nil {
-		r.Cache.save(c.span, g.lines)
+	result := r.fetchCounted(ctx, c)
+	if result.err == nil {
+		r.Cache.save(c.span, result.lines)
 	}
-	return g
+	return result
 }
 
 // fetchChunk fetches the lines of c in time order. If c is too large for the store, it is split in half.
 func (r *fetchRun) fetchChunk(ctx context.Context, c chunk) chunkResult {
-	g := chunkResult{chunk: c}
+	result := chunkResult{chunk: c}
 	sel := r.Sel
 	sel.Span = c.span
 	if r.timeouts.Load() >= maxTimeouts {
-		g.err = fmt.Errorf("skipped after %d consecutive requests timed out", maxTimeouts)
-		return g
+		result.err = fmt.Errorf("skipped after %d consecutive requests timed out", maxTimeouts)
+		return result
 	}
-	g.lines, g.err = r.Store.Lines(ctx, sel)
-	r.trackConsecutiveTimeouts(g.err)
-	if shouldSplit(g.err) && !r.stopSplitting.Load() {
+
+	result.lines, result.err = r.Store.Lines(ctx, sel)
+	r.trackConsecutiveTimeouts(result.err)
+	if shouldSplit(result.err) && !r.stopSplitting.Load() {
 		if c.lines > minChunkLines && c.span.To.Sub(c.span.From) > time.Second {
 			return r.fetchHalves(ctx, c)
 		}
 		r.stopSplitting.Store(true)
 	}
-	c.useCountedNames(g.lines)
-	sortByTime(g.lines)
-	return g
+
+	c.useCountedNames(result.lines)
+	sortByTime(result.lines)
+	return result
 }
 
 // shouldSplit reports whether a request for a shorter time range might avoid err. VictoriaLogs returns status 503 both
@@ -326,6 +347,6 @@ func (r *fetchRun) fetchHalves(ctx context.Context, c chunk) chunkResult {
 }
 
 // sortByTime sorts lines by time, keeping the order of lines with the same time.
-func sortByTime(ls []Line) {
-	slices.SortStableFunc(ls, func(a, b Line) int { return cmp.Compare(a.Time, b.Time) })
+func sortByTime(lines []Line) {
+	slices.SortStableFunc(lines, func(a, b Line) int { return cmp.Compare(a.Time, b.Time) })
 }

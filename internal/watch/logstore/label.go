@@ -19,11 +19,12 @@ func NodeLabel(ctx context.Context, s Store, sel Selection) (string, []string, e
 		if label == tried {
 			continue
 		}
-		sel.Label, sel.Node = label, ""
+		sel.Label = label
+		sel.Node = ""
 		values, err := s.Values(ctx, sel, label)
 		var rejected *statusError
 		switch {
-		// not a valid label in this store
+		// The store rejects the label, so the next one is tried.
 		case errors.Is(err, errUnusableLabel), errors.As(err, &rejected) && rejected.status == http.StatusBadRequest:
 		case err != nil:
 			return "", nil, err

@@ -69,6 +69,7 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 	if err := q.checkNodeCount(len(logs.Nodes)); err != nil {
 		return nil, err
 	}
+
 	for _, node := range logs.Nodes {
 		log, err := byNode.finish(node.Name)
 		if err != nil {
@@ -76,6 +77,7 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 		}
 		logs.Sources = append(logs.Sources, parser.NewSpooledSource(node.Name, log.File, log.Size(), opt.Limits))
 	}
+
 	for i, m := range logs.missing {
 		if i == maxGapWarnings {
 			q.warnf("could not fetch %s", moreRanges(len(logs.missing)-i))
@@ -91,21 +93,25 @@ func Load(ctx context.Context, q *Query, opt LoadOptions) (*Logs, error) {
 // timestamps.
 func (l *Logs) Attach(a *analysis.Analyzer) {
 	a.Store = &analysis.StoreHooks{AnnotateSource: l.annotate, Limits: l.unassessedReasons}
-	a.Since, a.Until = timespec.Spec{}, timespec.Spec{}
+	a.Since = timespec.Spec{}
+	a.Until = timespec.Spec{}
 }
 
 // annotate adds the store's line counts and the gaps in the download to a source.
 func (l *Logs) annotate(s *diagnosis.Source) {
 	for _, node := range l.Nodes {
 		if node.Name == s.Name {
-			s.Stored, s.StoredBytes = node.Stored, node.Bytes
+			s.Stored = node.Stored
+			s.StoredBytes = node.Bytes
 		}
 	}
+
 	if !l.silentSince.IsZero() {
 		s.Error = fmt.Sprintf("no logs have reached the store since %s; check the nodes and the log collector",
 			l.silentSince.UTC().Format(time.RFC3339))
 		s.Gaps = append(s.Gaps, gap(Span{l.silentSince, l.end}, "no logs reached the store"))
 	}
+
 	if len(l.missing) == 0 {
 		return
 	}
@@ -135,6 +141,7 @@ func (l *Logs) unassessedReasons(sources []diagnosis.Source) []diagnosis.Unasses
 			Need:   "an index that accepts every line",
 		})
 	}
+
 	for _, node := range l.Nodes {
 		if node.Duplicates == 0 {
 			continue

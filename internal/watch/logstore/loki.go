@@ -39,21 +39,22 @@ const (
 // logQuery returns the LogQL query for sel, which is sel.Query with a matcher for the node added.
 func (lo *loki) logQuery(sel Selection) string {
 	q := cmp.Or(strings.TrimSpace(sel.Query), "{}")
-	m := sel.Label + `=~".+"`
+	matcher := sel.Label + `=~".+"`
 	if sel.Node != "" {
-		m = sel.Label + "=" + strconv.Quote(sel.Node)
+		matcher = sel.Label + "=" + strconv.Quote(sel.Node)
 	}
+
 	lo.mu.Lock()
 	isMetadata := lo.metadataLabels[sel.Label]
 	lo.mu.Unlock()
 	if !isMetadata {
-		return addMatcher(q, m)
+		return addMatcher(q, matcher)
 	}
 	if q == "{}" {
 		q = `{service_name=~".+"}` // Loki requires a stream matcher, and every stream has this label
 	}
 	end := selectorEnd(q) + 1
-	return q[:end] + " | " + m + q[end:]
+	return q[:end] + " | " + matcher + q[end:]
 }
 
 // addMatcher adds the label matcher m to the stream selector of the query q.
@@ -104,6 +105,7 @@ func (lo *loki) Values(ctx context.Context, sel Selection, label string) ([]stri
 	if end := selectorEnd(q); end > 0 {
 		q = q[:end+1] // the label API accepts only a stream selector
 	}
+
 	seen := map[string]bool{}
 	for _, s := range splitSpan(sel.Span, lokiMaxSpan) {
 		form := url.Values{
@@ -122,6 +124,7 @@ func (lo *loki) Values(ctx context.Context, sel Selection, label string) ([]stri
 			return nil, err
 		}
 	}
+
 	if len(seen) == 0 && slices.Contains(otelNodeLabels, label) {
 		return lo.metadataValues(ctx, sel, label)
 	}
@@ -137,7 +140,9 @@ func (lo *loki) metadataValues(ctx context.Context, sel Selection, label string)
 	lo.mu.Lock()
 	lo.metadataLabels[label] = true
 	lo.mu.Unlock()
-	sel.Label, sel.Node = label, ""
+
+	sel.Label = label
+	sel.Node = ""
 	buckets, err := lo.Histogram(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
 	seen := map[string]bool{}
 	for _, b := range buckets {
@@ -156,8 +161,9 @@ func (lo *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
 	for _, s := range splitSpan(sel.Span, lokiMaxSpan) {
 		sel.Span = s
-		ls, err := lo.fetchPages(ctx, sel)
-		if out = append(out, ls...); err != nil {
+		lines, err := lo.fetchPages(ctx, sel)
+		out = append(out, lines...)
+		if err != nil {
 			return out, err
 		}
 	}
@@ -188,6 +194,7 @@ func (lo *loki) queryRange(
 			if s := response.Get("status").String(); s != "success" {
 				return fmt.Errorf("%w: status %s", errIncomplete, sanitize(s))
 			}
+
 			for _, s := range response.Get("data.result").Array() {
 				label := escapeGJSON(sel.Label)
 				node := internNodeName(cmp.Or(s.Get("stream."+label).String(), s.Get("metric."+label).String()))

@@ -30,17 +30,19 @@ type bucketKey struct {
 func (lo *loki) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	// Align the points to multiples of the step, as Loki does. The outermost buckets may include lines beyond the span.
 	step := max(1, int64(width/time.Second))
-	wide := step * int64(time.Second)
-	end := roundUp(sel.Span.To.UnixNano()-1, wide)
-	length := max(1, min(lokiMaxPoints, int64(lokiMaxSpan)/wide-1)) * wide // leave room for the first point's range
+	stepNanos := step * int64(time.Second)
+	end := roundUp(sel.Span.To.UnixNano()-1, stepNanos)
+	// Leave room for the first point's range.
+	length := max(1, min(lokiMaxPoints, int64(lokiMaxSpan)/stepNanos-1)) * stepNanos
+
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var wg sync.WaitGroup
 	var mu sync.Mutex
 	found := map[bucketKey]*Bucket{}
 	slots := make(chan struct{}, lokiHistogramWorkers)
-	for from := roundUp(sel.Span.From.UnixNano(), wide); from <= end; from += length + wide {
-		to := max(min(from+length, end), from+wide) // at least two points, because Loki rejects an empty range
+	for from := roundUp(sel.Span.From.UnixNano(), stepNanos); from <= end; from += length + stepNanos {
+		to := max(min(from+length, end), from+stepNanos) // at least two points, because Loki rejects an empty range
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
@@ -53,9 +55,12 @@ func (lo *loki) Histogram(ctx context.Context, sel Selection, width time.Duratio
 			maps.Copy(found, buckets) // a part that was extended to two points overlaps the next one
 		})
 	}
-	if wg.Wait(); ctx.Err() != nil {
+
+	wg.Wait()
+	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
+
 	var out []Bucket
 	for _, b := range found {
 		if b.Count > 0 {
@@ -70,10 +75,13 @@ func (lo *loki) Histogram(ctx context.Context, sel Selection, width time.Duratio
 // there are lines.
 func (lo *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to int64) (map[bucketKey]*Bucket, error) {
 	found := map[bucketKey]*Bucket{}
-	base, span, by := lo.logQuery(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
+	base := lo.logQuery(sel)
+	span := fmt.Sprintf("%ds", step)
+	by := " by (" + sel.Label + ") ("
 	stamp := streamPerTimestamp(sel) + " | unwrap zlog_ts ["
 	toTime := func(nanos float64) time.Time { return time.Unix(0, int64(nanos)).Round(time.Microsecond) }
-	for _, query := range []struct {
+
+	queries := []struct {
 		q   string
 		set func(*Bucket, float64)
 	}{
@@ -93,7 +101,9 @@ func (lo *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to 
 			"max" + by + "max_over_time(" + base + stamp + span + "]))",
 			func(b *Bucket, n float64) { b.Last = toTime(n) },
 		},
-	} {
+	}
+
+	for _, query := range queries {
 		err := lo.queryMetric(ctx, sel, query.q, step, from, to, func(at bucketKey, n float64) {
 			b := found[at]
 			if b == nil {
@@ -140,6 +150,7 @@ func (lo *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]
 		if !b.First.Before(sel.Span.To) {
 			continue
 		}
+
 		b.BeyondSpan = b.First.Add(-b.Margin).Before(sel.Span.From) || b.Last.Add(b.Margin).After(sel.Span.To)
 		if !b.Last.Before(sel.Span.To) {
 			sel.Node = b.Node
@@ -147,14 +158,15 @@ func (lo *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]
 			within := Span{b.First.Add(-time.Microsecond), sel.Span.To}
 			for _, p := range slices.Backward(splitSpan(within, lokiMaxSpan)) {
 				var err error
-				if last, _,
-					err = lo.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
+				last, _, err = lo.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward")
+				if err != nil {
 					return nil, err
 				}
 				if len(last) > 0 {
 					break
 				}
 			}
+
 			if len(last) == 0 {
 				continue
 			}

@@ -40,30 +40,35 @@ func (lo *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err 
 	from, to := sel.Span.From.UnixNano(), sel.Span.To.UnixNano()
 	for from < to {
 		limit := lo.currentPageSize()
-		ls, full, err := lo.fetchPage(ctx, sel, from, to, limit, "forward")
+		lines, full, err := lo.fetchPage(ctx, sel, from, to, limit, "forward")
 		if lo.lowerPageSize(err, limit) {
 			continue
 		}
 		if err != nil {
 			return out, err
 		}
+
 		next := to
 		if full {
-			if len(ls) == 0 {
+			if len(lines) == 0 {
 				return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, limit, formatNanos(from-1))
 			}
-			if next = ls[len(ls)-1].Time; next == from {
-				if ls, err = lo.fetchLinesAtTimestamp(ctx, sel, from, ls); err != nil {
+			next = lines[len(lines)-1].Time
+			if next == from {
+				lines, err = lo.fetchLinesAtTimestamp(ctx, sel, from, lines)
+				if err != nil {
 					return out, err
 				}
 				next = from + 1
 			}
-			ls = slices.DeleteFunc(ls, func(l Line) bool { return l.Time >= next })
+			lines = slices.DeleteFunc(lines, func(l Line) bool { return l.Time >= next })
 		}
-		if err := lo.restoreOrder(ctx, sel, ls); err != nil {
+
+		if err := lo.restoreOrder(ctx, sel, lines); err != nil {
 			return out, err
 		}
-		out, from = append(out, ls...), next
+		out = append(out, lines...)
+		from = next
 	}
 	return out, nil
 }
@@ -76,12 +81,13 @@ func (lo *loki) fetchLinesAtTimestamp(ctx context.Context, sel Selection, at int
 	if err != nil {
 		return nil, err
 	}
-	if ls, met := mergeFirstAndLastPage(first, last); met {
-		return ls, nil
+	if lines, overlaps := mergeFirstAndLastPage(first, last); overlaps {
+		return lines, nil
 	}
-	ls, full, err := lo.fetchPage(ctx, sel, at, at+1, 20*len(first), "forward")
+
+	lines, full, err := lo.fetchPage(ctx, sel, at, at+1, 20*len(first), "forward")
 	if err == nil && !full {
-		return ls, nil
+		return lines, nil
 	}
 	overflow := fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, 2*len(first), formatNanos(at))
 	return nil, errors.Join(overflow, err)
@@ -95,74 +101,78 @@ var errTimestampOverflow = errors.New("lines with the same timestamp exceed the 
 // mergeFirstAndLastPage merges the first and last lines of a timestamp and reports whether they overlap. If they do
 // not, there may be more lines between them.
 func mergeFirstAndLastPage(first, last []Line) ([]Line, bool) {
-	had := map[Line]bool{}
+	inFirst := map[Line]bool{}
 	for _, l := range first {
-		had[l] = true
+		inFirst[l] = true
 	}
-	out, met := slices.Clone(first), false
+	out := slices.Clone(first)
+	overlaps := false
 	for _, l := range last {
-		if had[l] {
-			met = true
+		if inFirst[l] {
+			overlaps = true
 		} else {
 			out = append(out, l)
 		}
 	}
-	return out, met
+	return out, overlaps
 }
 
 // restoreOrder repairs the order of lines with the same node and timestamp, which Loki may have shuffled. It is exact
 // for up to 24 such lines. Beyond that, the middle ones stay as they were received.
-func (lo *loki) restoreOrder(ctx context.Context, sel Selection, ls []Line) error {
-	for i := 0; i < len(ls); {
-		n := i
-		for n < len(ls) && ls[n].Time == ls[i].Time {
-			n++
+func (lo *loki) restoreOrder(ctx context.Context, sel Selection, lines []Line) error {
+	for i := 0; i < len(lines); {
+		timeEnd := i
+		for timeEnd < len(lines) && lines[timeEnd].Time == lines[i].Time {
+			timeEnd++
 		}
-		slices.SortStableFunc(ls[i:n], func(a, b Line) int { return cmp.Compare(a.Node, b.Node) })
-		for i < n {
-			end := i
-			for end < n && ls[end].Node == ls[i].Node {
-				end++
+		slices.SortStableFunc(lines[i:timeEnd], func(a, b Line) int { return cmp.Compare(a.Node, b.Node) })
+
+		for i < timeEnd {
+			nodeEnd := i
+			for nodeEnd < timeEnd && lines[nodeEnd].Node == lines[i].Node {
+				nodeEnd++
 			}
-			if end-i > lokiStableSortLen {
-				one := sel
-				one.Node = ls[i].Node
-				first, _, err := lo.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, lokiStableSortLen, "forward")
+			if nodeEnd-i > lokiStableSortLen {
+				ofNode := sel
+				ofNode.Node = lines[i].Node
+				first, _, err := lo.fetchPage(ctx, ofNode, lines[i].Time, lines[i].Time+1, lokiStableSortLen, "forward")
 				if err != nil {
 					return err
 				}
-				remaining := min(lokiStableSortLen, end-i-lokiStableSortLen)
-				last, _, err := lo.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, remaining, "backward")
+				remaining := min(lokiStableSortLen, nodeEnd-i-lokiStableSortLen)
+				last, _, err := lo.fetchPage(ctx, ofNode, lines[i].Time, lines[i].Time+1, remaining, "backward")
 				if err != nil {
 					return err
 				}
-				reorderEnds(ls[i:end], first, last)
+				reorderEnds(lines[i:nodeEnd], first, last)
 			}
-			i = end
+			i = nodeEnd
 		}
 	}
 	return nil
 }
 
-// reorderEnds rearranges ls, which share a timestamp, so that they start with first and end with last.
-func reorderEnds(ls, first, last []Line) {
+// reorderEnds rearranges lines, which share a timestamp, so that they start with first and end with last.
+func reorderEnds(lines, first, last []Line) {
 	left := map[Line]int{}
-	for _, l := range ls {
+	for _, l := range lines {
 		left[l]++
 	}
 	for _, l := range slices.Concat(first, last) {
-		if left[l]--; left[l] < 0 {
+		left[l]--
+		if left[l] < 0 {
 			return // the store changed between requests
 		}
 	}
-	middle := make([]Line, 0, len(ls))
-	for _, l := range ls {
+
+	middle := make([]Line, 0, len(lines))
+	for _, l := range lines {
 		if left[l] > 0 {
 			left[l]--
 			middle = append(middle, l)
 		}
 	}
-	copy(ls, slices.Concat(first, middle, last))
+	copy(lines, slices.Concat(first, middle, last))
 }
 
 func (lo *loki) currentPageSize() int {
@@ -183,6 +193,7 @@ func (lo *loki) lowerPageSize(err error, requested int) bool {
 	if !errors.As(err, &rejected) || rejected.status != 400 {
 		return false
 	}
+
 	m := entriesLimitError.FindStringSubmatch(rejected.text)
 	if m == nil {
 		return false
@@ -191,6 +202,7 @@ func (lo *loki) lowerPageSize(err error, requested int) bool {
 	if err != nil || allowed >= requested || allowed < minPageSize {
 		return false
 	}
+
 	lo.mu.Lock()
 	defer lo.mu.Unlock()
 	lo.pageSize = allowed
@@ -210,17 +222,18 @@ func (lo *loki) fetchPage(
 	from, to int64,
 	limit int,
 	direction string,
-) (ls []Line, full bool, err error) {
+) (lines []Line, full bool, err error) {
 	start := from
 	if from%int64(time.Millisecond) == 0 {
 		start--
 	}
-	ls, err = lo.queryLines(ctx, sel, start, to, limit, direction)
-	full = len(ls) >= limit
-	for len(ls) > 0 && ls[0].Time < from {
-		ls = ls[1:]
+
+	lines, err = lo.queryLines(ctx, sel, start, to, limit, direction)
+	full = len(lines) >= limit
+	for len(lines) > 0 && lines[0].Time < from {
+		lines = lines[1:]
 	}
-	return ls, full, err
+	return lines, full, err
 }
 
 // queryLines sends one log query and returns its lines in time order.
@@ -244,6 +257,7 @@ func (lo *loki) queryLines(
 		out = append(out, Line{Node: node, Time: ns, Text: trimNewline(text)})
 		return err
 	})
+
 	if direction == "backward" {
 		slices.Reverse(out)
 	}

@@ -60,6 +60,7 @@ func (n *nodeLogSplitter) finish(node string) (*nodeLog, error) {
 	if !log.hasOutliers() {
 		return log, nil
 	}
+
 	lines, err := log.sorted(node)
 	if err != nil {
 		return nil, fmt.Errorf("read temporary file: %w", err)
@@ -126,7 +127,8 @@ func (log *nodeLog) dominantClockOffset() time.Duration {
 	var usual time.Duration
 	for i, r := range log.runs {
 		bucket := r.offset.Round(2 * outlierOffset)
-		if lines[bucket] += log.runLength(i); lines[bucket] > lines[usual.Round(2*outlierOffset)] || i == 0 {
+		lines[bucket] += log.runLength(i)
+		if lines[bucket] > lines[usual.Round(2*outlierOffset)] || i == 0 {
 			usual = r.offset
 		}
 	}
@@ -136,7 +138,8 @@ func (log *nodeLog) dominantClockOffset() time.Duration {
 // hasOutliers reports whether some lines, but at most half and at most maxOutliers, have an unusual difference between
 // their logged and store timestamps, which means that the store has them out of order.
 func (log *nodeLog) hasOutliers() bool {
-	usual, outliers := log.dominantClockOffset(), 0
+	usual := log.dominantClockOffset()
+	outliers := 0
 	for i, r := range log.runs {
 		if (r.offset - usual).Abs() >= outlierOffset {
 			outliers += log.runLength(i)
@@ -151,14 +154,17 @@ func (log *nodeLog) sorted(node string) ([]Line, error) {
 	lines := make([]Line, len(log.times))
 	in := bufio.NewReaderSize(log.Contents(), 64<<10)
 	usual := log.dominantClockOffset()
-	offset, runs := usual, log.runs
+	offset := usual
+	runs := log.runs
+
 	for i, at := range log.times {
 		text, err := in.ReadString('\n')
 		if err != nil {
 			return nil, err
 		}
 		if len(runs) > 0 && runs[0].firstLine == i {
-			offset, runs = runs[0].offset, runs[1:]
+			offset = runs[0].offset
+			runs = runs[1:]
 		}
 		if (offset - usual).Abs() >= outlierOffset {
 			if own, ok := recordTimestamp(text); ok {

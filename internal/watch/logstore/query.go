@@ -30,7 +30,8 @@ func SpanOf(a *analysis.Analyzer, now time.Time) Span {
 	if s.To.IsZero() {
 		s.To = now
 	}
-	if s.From = a.Since.Resolve(time.Time{}, s.To); s.From.IsZero() {
+	s.From = a.Since.Resolve(time.Time{}, s.To)
+	if s.From.IsZero() {
 		s.From = s.To.Add(-defaultSpan)
 	}
 	return s
@@ -41,12 +42,13 @@ func (s Span) String() string {
 	return s.From.UTC().Format(time.RFC3339) + " to " + s.To.UTC().Format(time.RFC3339)
 }
 
-// TryWithLabelFallback calls request, which returns its number of results. If the default node label yields none, Try
-// looks for a label that a common collector uses for the node, stores it in q.Label and calls request once more.
+// TryWithLabelFallback calls request, which returns its number of results. If the default node label yields none, it
+// looks for a label that a common collector uses for the node, stores that in q.Label and calls request once more.
 func (q *Query) TryWithLabelFallback(ctx context.Context, request func(Selection) (int, error)) error {
 	if n, err := request(q.Selection); err != nil || n > 0 || q.Label != DefaultLabel {
 		return err
 	}
+
 	label, values, err := NodeLabel(ctx, q.Store, q.Selection)
 	if err != nil || label == "" {
 		return err

@@ -18,14 +18,14 @@ import (
 // fetchCounted fetches the lines of c in time order. If fewer arrive than the store counted, even on retrying, the
 // result has an error, and its span is narrowed to the time from which lines are missing.
 func (r *fetchRun) fetchCounted(ctx context.Context, c chunk) chunkResult {
-	g := r.fetchRetryingShort(ctx, c)
-	if missing, span := c.shortfall(g.lines); g.err == nil && missing > 0 {
-		g.span = span
-		g.err = fmt.Errorf("%w: the store did not return %s that it had counted; "+
+	result := r.fetchRetryingShort(ctx, c)
+	if missing, span := c.shortfall(result.lines); result.err == nil && missing > 0 {
+		result.span = span
+		result.err = fmt.Errorf("%w: the store did not return %s that it had counted; "+
 			"retry, and check whether a proxy limits its responses",
 			errIncomplete, textutil.Count(int(missing), "line", "lines"))
 	}
-	return g
+	return result
 }
 
 // fetchRetryingShort fetches c, and fetches it again if lines are missing: in smaller chunks, until that has failed
@@ -35,11 +35,13 @@ func (r *fetchRun) fetchRetryingShort(ctx context.Context, c chunk) chunkResult 
 	if missing, _ := c.shortfall(first.lines); first.err != nil || missing == 0 {
 		return first
 	}
+
 	again := chunkResult{chunk: c}
 	if parts := splitIntoChunks(c.span, c.buckets, (c.lines+1)/2); len(parts) > 1 && !r.staysShort.Load() {
 		for _, part := range parts {
-			g := r.fetchRetryingShort(ctx, part)
-			again.lines, again.err = append(again.lines, g.lines...), cmp.Or(again.err, g.err)
+			result := r.fetchRetryingShort(ctx, part)
+			again.lines = append(again.lines, result.lines...)
+			again.err = cmp.Or(again.err, result.err)
 		}
 	} else {
 		again = r.fetchChunk(ctx, c)
@@ -47,6 +49,7 @@ func (r *fetchRun) fetchRetryingShort(ctx context.Context, c chunk) chunkResult 
 			r.staysShort.Store(true)
 		}
 	}
+
 	if len(again.lines) < len(first.lines) {
 		return first
 	}
@@ -60,15 +63,20 @@ func (c chunk) shortfall(lines []Line) (missing int64, span Span) {
 	for _, l := range lines {
 		times[l.Node] = append(times[l.Node], l.Time)
 	}
+
 	span = Span{From: c.span.To, To: c.span.From}
 	for _, b := range c.buckets {
 		whole := Span{b.First.Add(-b.Margin), b.Last.Add(b.Margin + time.Nanosecond)}
-		checked, want := whole, b.Count
+		checked := whole
+		want := b.Count
 		if b.BeyondSpan { // only its last line is certain
-			if checked.From, want = b.Last.Add(-b.Margin), 1; checked.From.Before(c.span.From) {
+			checked.From = b.Last.Add(-b.Margin)
+			want = 1
+			if checked.From.Before(c.span.From) {
 				continue
 			}
 		}
+
 		from, _ := slices.BinarySearch(times[b.Node], checked.From.UnixNano())
 		to, _ := slices.BinarySearch(times[b.Node], checked.To.UnixNano())
 		if got := int64(to - from); got < want {

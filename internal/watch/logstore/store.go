@@ -73,11 +73,13 @@ func Open(raw string, opt Options) (Store, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	opt.kind = kind
 	c, err := newClient(u, opt)
 	if err != nil {
 		return nil, err
 	}
+
 	switch kind {
 	case "loki":
 		return &loki{c: c, pageSize: lokiPageSize, metadataLabels: map[string]bool{}}, nil
@@ -90,13 +92,13 @@ func Open(raw string, opt Options) (Store, error) {
 // MayRejectLines reports whether s may have rejected lines at ingestion, because its mapping gives each field a fixed
 // type. Call it after reading from s.
 func MayRejectLines(s Store) bool {
-	k, ok := s.(*elastic)
+	store, ok := s.(*elastic)
 	if !ok {
 		return false
 	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	for _, types := range k.fields {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	for _, types := range store.fields {
 		if types.mapsRecordFields() {
 			return true
 		}
@@ -111,6 +113,7 @@ func ParseURL(raw string) (*url.URL, string, error) {
 	if err != nil {
 		return nil, "", errors.New("invalid store URL; expected a URL such as victorialogs+http://host:9428")
 	}
+
 	kind, scheme, _ := strings.Cut(u.Scheme, "+")
 	isHTTP := scheme == "http" || scheme == "https"
 	switch {
@@ -123,6 +126,7 @@ func ParseURL(raw string) (*url.URL, string, error) {
 	case u.RawQuery != "" || u.Fragment != "":
 		return nil, "", fmt.Errorf("%s: a store URL cannot contain ? or #", raw)
 	}
+
 	u.Scheme = scheme
 	u.Path = strings.TrimSuffix(u.Path, "/")
 	return u, kind, nil

@@ -41,6 +41,7 @@ func OpenStream(ctx context.Context, q *Query) (*Stream, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &Stream{query: q, writers: map[string]*io.PipeWriter{}, ignored: map[string]bool{}}
 	for _, b := range buckets {
 		if s.writers[b.Node] != nil {

@@ -42,19 +42,22 @@ func (t *Tail) Run(ctx context.Context) error {
 		return err
 	}
 	t.OnCaughtUp()
+
 	next := from // where polling starts once the following poll has repeated this one
 	for t.Sleep(ctx, t.Interval) == nil {
-		ls, err := t.poll(ctx, Span{from, t.Now().Add(t.MaxClockLead)})
+		lines, err := t.poll(ctx, Span{from, t.Now().Add(t.MaxClockLead)})
 		if err != nil {
 			if ctx.Err() == nil {
 				t.OnError(err, false)
 			}
 			continue
 		}
-		ls = t.dedupe(ls)
+
+		lines = t.dedupe(lines)
 		received := map[Line]int{}
-		for _, l := range ls {
-			if received[l]++; received[l] <= emitted[l] {
+		for _, l := range lines {
+			received[l]++
+			if received[l] <= emitted[l] {
 				continue
 			}
 			emitted[l]++
@@ -62,8 +65,10 @@ func (t *Tail) Run(ctx context.Context) error {
 				return err
 			}
 		}
-		if from = next; len(ls) > 0 {
-			next = later(from, earlier(time.Unix(0, ls[len(ls)-1].Time), t.Now()).Add(-t.MaxDelay))
+
+		from = next
+		if len(lines) > 0 {
+			next = later(from, earlier(time.Unix(0, lines[len(lines)-1].Time), t.Now()).Add(-t.MaxDelay))
 		}
 		maps.DeleteFunc(emitted, func(l Line, _ int) bool { return l.Time < from.UnixNano() })
 	}
@@ -74,15 +79,18 @@ func (t *Tail) Run(ctx context.Context) error {
 // lines since then that were emitted.
 func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error) {
 	now := t.Now()
-	from, emitted := later(t.Sel.Span.From, now.Add(-t.MaxDelay)), map[Line]int{}
+	from := later(t.Sel.Span.From, now.Add(-t.MaxDelay))
+	emitted := map[Line]int{}
 	f := &Fetch{Store: t.Store, Sel: t.Sel, Emit: func(l Line) error {
 		if l.Time >= from.UnixNano() {
 			emitted[l]++
 		}
 		return t.Emit(l)
 	}}
+
 	f.Sel.Span.To = now.Add(t.MaxClockLead)
 	_, missing, err := f.Run(ctx)
+
 	for _, node := range slices.Sorted(maps.Keys(f.duplicates)) {
 		t.recordDuplicates(node, f.duplicates[node])
 	}
@@ -95,8 +103,8 @@ func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error)
 // dedupe removes the extra copies of lines that the store holds more than once. Once a node's lines have been found
 // stored n times, every later n identical lines count as one. Deciding again for each response would be inconsistent,
 // because the polled range keeps moving.
-func (t *Tail) dedupe(ls []Line) []Line {
-	return transformPerNode(ls, func(node string, own []Line) []Line {
+func (t *Tail) dedupe(lines []Line) []Line {
+	return transformPerNode(lines, func(node string, own []Line) []Line {
 		if t.copies[node] == 0 {
 			t.recordDuplicates(node, findDuplicateRanges(own))
 		}

@@ -50,6 +50,7 @@ func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.
 	if err != nil {
 		return nil, err
 	}
+
 	q := fmt.Sprintf(
 		"%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi",
 		v.filter(sel),
@@ -73,6 +74,7 @@ func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.
 			uncounted[b.Node] -= b.Count
 			return wrapIncomplete(err1, err2)
 		})
+
 		for _, n := range uncounted {
 			if n > 0 && err == nil {
 				return fmt.Errorf("%w: the line counts by time add up to less than the total", errIncomplete)
@@ -80,6 +82,7 @@ func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.
 		}
 		return err
 	})
+
 	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
 	return out, err
 }
@@ -176,6 +179,7 @@ func scanRows(r io.Reader, visit func(gjson.Result) error) error {
 			return err
 		}
 	}
+
 	if errors.Is(s.Err(), bufio.ErrTooLong) {
 		return fmt.Errorf("%w: a line of more than %d MiB", errResponseTooLarge, maxRowBytes>>20)
 	}
