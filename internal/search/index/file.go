@@ -20,7 +20,7 @@ type File struct {
 	number      int
 	source      string
 	file        *os.File
-	owned       bool    // Index.Close closes f
+	owned       bool    // Index.Close closes file
 	checkpoints []int64 // offsets of lines 0, 32, 64 and so on
 	lines       int     // number of newlines read
 	end         int64   // offset after the last byte read
@@ -30,7 +30,7 @@ type File struct {
 	sourceLines []uint32
 	reversed    bool   // sourceLines is descending; see RenumberReversed
 	lastTime    int64  // timestamp of the last record
-	lastWriter  uint16 // the highest of its records
+	lastWriter  uint16 // the highest writer among the file's records
 	runStarts   []int  // ordinals at which another log begins, as in a concatenation
 
 	untimed map[uint32]bool // by line: see event.Event.Untimed, for which a record has no room
@@ -59,7 +59,10 @@ func (idx *Index) AddSpooled(source string, spool *os.File, start int64) *File {
 func (idx *Index) add(f *File) *File {
 	idx.mu.Lock()
 	defer idx.mu.Unlock()
-	f.index, f.number, f.inLineOrder, f.lastTime = idx, len(idx.files), true, noTime
+	f.index = idx
+	f.number = len(idx.files)
+	f.inLineOrder = true
+	f.lastTime = noTime
 	idx.files = append(idx.files, f)
 	return f
 }
@@ -114,6 +117,7 @@ func (r *lineIndexingReader) Read(p []byte) (int, error) {
 func (f *File) trackLines(p []byte) {
 	f.index.mu.Lock()
 	defer f.index.mu.Unlock()
+
 	at := f.end
 	f.end += int64(len(p))
 	for {
@@ -123,7 +127,8 @@ func (f *File) trackLines(p []byte) {
 		}
 		at += int64(i) + 1
 		p = p[i+1:]
-		if f.lines++; f.lines%checkpointInterval == 0 {
+		f.lines++
+		if f.lines%checkpointInterval == 0 {
 			f.checkpoints = append(f.checkpoints, at)
 		}
 	}
@@ -135,9 +140,13 @@ func (f *File) Spool(e *event.Event) error {
 	if _, err := f.file.WriteAt(text, f.end); err != nil {
 		return err
 	}
-	line, own := f.lines, *e
+
+	line := f.lines
+	own := *e
 	f.trackLines(text)
-	own.Line, own.Lines = line+1, f.lines-line
+	own.Line = line + 1
+	own.Lines = f.lines - line
+
 	f.index.mu.Lock()
 	f.sourceLines = append(f.sourceLines, uint32(e.Line))
 	f.index.mu.Unlock()
@@ -148,13 +157,14 @@ func (f *File) Spool(e *event.Event) error {
 // Add adds e to the index. e.Line counts from the start of the block of text that e was parsed from, and before is the
 // number of lines in the file that precede that block.
 func (f *File) Add(e *event.Event, before int) {
-	x := f.index
-	x.mu.Lock()
-	defer x.mu.Unlock()
+	idx := f.index
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
+
 	r := record{
 		at:     f.lastTime,
 		line:   uint32(before + e.Line - 1),
-		writer: x.streamID(f.source, e.Stream),
+		writer: idx.streamID(f.source, e.Stream),
 		level:  e.Level,
 		lines:  uint8(min(max(e.Lines, 1), 255)),
 	}
@@ -168,12 +178,13 @@ func (f *File) Add(e *event.Event, before int) {
 		}
 		f.untimed[r.line] = true
 	}
+
 	if f.count%chunkSize == 0 {
 		c := &chunk{file: f, first: f.count, latest: noTime}
-		f.chunks = append(f.chunks, uint32(len(x.chunks)))
-		x.chunks = append(x.chunks, c)
+		f.chunks = append(f.chunks, uint32(len(idx.chunks)))
+		idx.chunks = append(idx.chunks, c)
 	}
-	c := x.chunks[f.chunks[len(f.chunks)-1]]
+	c := idx.chunks[f.chunks[len(f.chunks)-1]]
 	if n := len(c.records); n > 0 && c.records[n-1].line > r.line {
 		f.inLineOrder = false
 	}
@@ -182,12 +193,13 @@ func (f *File) Add(e *event.Event, before int) {
 		copy(grown, c.records)
 		c.records = grown
 	}
+
 	c.records = append(c.records, r)
-	if x.Types != nil {
-		c.types = append(c.types, x.Types.Of(e))
+	if idx.Types != nil {
+		c.types = append(c.types, idx.Types.Of(e))
 	}
 	f.count++
-	x.count++
+	idx.count++
 }
 
 // noteTime starts a new run if r is the first record of a stream, and earlier than the record before it.
@@ -212,19 +224,25 @@ func (idx *Index) Redate(read func(emit func(*event.Event))) {
 			if i < 0 {
 				return
 			}
-			f, next = idx.files[i], 0
-			f.lastTime, f.lastWriter, f.runStarts = noTime, 0, nil
+			f = idx.files[i]
+			next = 0
+			f.lastTime = noTime
+			f.lastWriter = 0
+			f.runStarts = nil
 		}
+
 		if next >= f.count || idx.head(f.id(next)).Line != e.Line {
 			next = max(0, f.recordAtSourceLine(e.Line))
 		}
 		if f.count > 0 && idx.head(f.id(next)).Line == e.Line && !e.Time.IsZero() {
 			_, r := idx.record(f.id(next))
-			r.at, r.writer = e.Time.UnixMilli(), idx.streamID(e.Source, e.Stream)
+			r.at = e.Time.UnixMilli()
+			r.writer = idx.streamID(e.Source, e.Stream)
 			f.noteTime(next, r)
 		}
 		next++
 	})
+
 	idx.mu.Lock()
 	defer idx.mu.Unlock()
 	idx.cache = newEventCache(idx.cache.size)
@@ -243,7 +261,10 @@ func (f *File) ExtendLastRecord(n int) {
 
 // recordAtLine returns the ordinal of the record that contains the given zero-based line of f, or -1 if there is none.
 func (f *File) recordAtLine(line uint32) int {
-	at := func(i int) *record { _, r := f.index.record(f.id(i)); return r }
+	at := func(i int) *record {
+		_, r := f.index.record(f.id(i))
+		return r
+	}
 	if !f.inLineOrder {
 		for i := range f.count {
 			if r := at(i); r.line <= line && line < r.line+uint32(r.lines) {
@@ -252,6 +273,7 @@ func (f *File) recordAtLine(line uint32) int {
 		}
 		return -1
 	}
+
 	i := sort.Search(f.count, func(i int) bool { return at(i).line > line }) - 1
 	if i < 0 {
 		return -1

@@ -110,6 +110,7 @@ func (idx *Index) streamID(source, stream string) uint16 {
 	if len(idx.writers) == 1<<16-1 {
 		return 0
 	}
+
 	w := streamClock{source: source, stream: stream}
 	if idx.clock != nil {
 		w.offset = idx.clock(source, stream).Milliseconds()

@@ -16,6 +16,7 @@ import (
 func (idx *Index) Merge() {
 	idx.mergeMu.Lock()
 	defer idx.mergeMu.Unlock()
+
 	idx.mu.RLock()
 	var cursors []*cursor
 	for _, f := range idx.files {
@@ -30,44 +31,52 @@ func (idx *Index) Merge() {
 	}
 	total := idx.count
 	idx.mu.RUnlock()
+
 	if len(cursors) < 2 {
 		idx.mu.Lock()
-		idx.order, idx.single, idx.length = nil, nil, 0
+		idx.order = nil
+		idx.single = nil
+		idx.length = 0
 		if len(cursors) == 1 {
-			idx.single, idx.length = cursors[0].f, cursors[0].stop
+			idx.single = cursors[0].f
+			idx.length = cursors[0].stop
 		}
 		idx.version++
 		idx.mu.Unlock()
 		return
 	}
+
 	order := make([]uint32, 0, total)
-	m := cursorHeap(slices.Clone(cursors))
+	pending := cursorHeap(slices.Clone(cursors))
 	idx.mu.RLock()
 	for _, c := range cursors {
 		c.advance(idx)
 	}
-	heap.Init(&m)
-	for len(m) > 0 {
-		c := m[0]
+	heap.Init(&pending)
+	for len(pending) > 0 {
+		c := pending[0]
 		order = append(order, c.f.id(c.next-1))
 		if len(order)%chunkSize == 0 { // let waiting writers and the UI take the lock
 			idx.mu.RUnlock()
 			idx.mu.RLock()
 		}
 		if c.advance(idx) {
-			heap.Fix(&m, 0)
+			heap.Fix(&pending, 0)
 		} else {
-			heap.Pop(&m)
+			heap.Pop(&pending)
 		}
 	}
 	idx.mu.RUnlock()
+
 	idx.mu.Lock()
 	for _, c := range cursors {
 		for chunk, key := range c.latest {
 			chunk.latest = key
 		}
 	}
-	idx.order, idx.single, idx.length = order, nil, len(order)
+	idx.order = order
+	idx.single = nil
+	idx.length = len(order)
 	idx.version++
 	idx.mu.Unlock()
 }
@@ -82,16 +91,16 @@ type cursor struct {
 	latest map[*chunk]int64
 }
 
-func (c *cursor) advance(x *Index) bool {
+func (c *cursor) advance(idx *Index) bool {
 	if c.next >= c.stop {
 		return false
 	}
-	ch := x.chunks[c.f.chunks[c.next>>chunkBits]]
+	ch := idx.chunks[c.f.chunks[c.next>>chunkBits]]
 	if c.next&(chunkSize-1) == 0 {
 		c.latest[ch] = c.key
 	}
 	r := &ch.records[c.next&(chunkSize-1)]
-	c.key = max(c.key, x.correctedMillis(r))
+	c.key = max(c.key, idx.correctedMillis(r))
 	c.next++
 	return true
 }
@@ -166,16 +175,19 @@ func (idx *Index) Row(id uint32) int {
 	if idx.order == nil {
 		return min(idx.ordinal(id), max(0, idx.length-1))
 	}
-	key, f, n := idx.sortKey(id), idx.chunks[id>>chunkBits].file.number, idx.ordinal(id)
+
+	key := idx.sortKey(id)
+	file := idx.chunks[id>>chunkBits].file.number
+	ordinal := idx.ordinal(id)
 	return sort.Search(len(idx.order), func(i int) bool {
-		o := idx.order[i]
-		if k := idx.sortKey(o); k != key {
+		other := idx.order[i]
+		if k := idx.sortKey(other); k != key {
 			return k > key
 		}
-		if g := idx.chunks[o>>chunkBits].file.number; g != f {
-			return g > f
+		if g := idx.chunks[other>>chunkBits].file.number; g != file {
+			return g > file
 		}
-		return idx.ordinal(o) >= n
+		return idx.ordinal(other) >= ordinal
 	})
 }
 
@@ -206,6 +218,7 @@ func (idx *Index) SortByRow(ids []uint32) []uint32 {
 		}
 		bits[c][id&(chunkSize-1)/64] |= 1 << (id & 63)
 	}
+
 	out := make([]uint32, 0, len(ids))
 	for row := range idx.length {
 		id := idx.idAtRow(row)
@@ -219,9 +232,11 @@ func (idx *Index) SortByRow(ids []uint32) []uint32 {
 // sortKey returns the time by which Merge sorts a record: the latest corrected time in its run up to that record.
 func (idx *Index) sortKey(id uint32) int64 {
 	c := idx.chunks[id>>chunkBits]
-	k, from := c.latest, 0
+	k := c.latest
+	from := 0
 	if n := sort.SearchInts(c.file.runStarts, idx.ordinal(id)+1); n > 0 && c.file.runStarts[n-1] >= c.first {
-		k, from = noTime, c.file.runStarts[n-1]-c.first
+		k = noTime
+		from = c.file.runStarts[n-1] - c.first
 	}
 	for i := from; i <= int(id&(chunkSize-1)); i++ {
 		k = max(k, idx.correctedMillis(&c.records[i]))

@@ -22,6 +22,7 @@ func (idx *Index) Events(ids []uint32) []event.Event {
 		}
 	}
 	idx.mu.Unlock()
+
 	for f, positions := range missing {
 		line := func(i int) int { return f.firstLineOf(ids[positions[i]]) }
 		sort.Slice(positions, func(a, b int) bool { return line(a) < line(b) })
@@ -46,45 +47,52 @@ func (f *File) firstLineOf(id uint32) int {
 
 // loadEvents sets out[p] to the record ids[p] for each p in positions, which must be sorted by line.
 func (f *File) loadEvents(ids []uint32, positions []int, out []event.Event) {
-	x := f.index
-	x.mu.RLock()
-	_, first := x.record(ids[positions[0]])
-	_, last := x.record(ids[positions[len(positions)-1]])
-	from, to := int(first.line), int(last.line)+int(last.lines)
-	x.mu.RUnlock()
+	idx := f.index
+	idx.mu.RLock()
+	_, first := idx.record(ids[positions[0]])
+	_, last := idx.record(ids[positions[len(positions)-1]])
+	from := int(first.line)
+	to := int(last.line) + int(last.lines)
+	idx.mu.RUnlock()
+
 	raw, err := f.readLines(from, to)
 	byLine := make(map[int]event.Event, len(positions))
 	if err == nil {
-		x.parse(bytes.NewReader(raw), func(e *event.Event) {
+		idx.parse(bytes.NewReader(raw), func(e *event.Event) {
 			own := *e
 			own.Fields = append([]event.Field(nil), e.Fields...)
 			byLine[own.Line-1+from] = own
 		})
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
+
+	idx.mu.Lock()
+	defer idx.mu.Unlock()
 	for _, p := range positions {
 		id := ids[p]
-		h := x.head(id)
-		_, r := x.record(id)
+		head := idx.head(id)
+		_, r := idx.record(id)
 		e, ok := byLine[int(r.line)]
 		switch {
 		case err != nil:
-			h.Msg = "cannot reread this line: " + err.Error()
-			e = h
+			head.Msg = "cannot reread this line: " + err.Error()
+			e = head
 		case !ok:
-			h.Text = string(sliceLines(raw, int(r.line)-from, int(r.lines)))
-			h.Msg = h.Text
-			e = h
+			head.Text = string(sliceLines(raw, int(r.line)-from, int(r.lines)))
+			head.Msg = head.Text
+			e = head
 		default:
-			e.Source, e.Line, e.Lines, e.Time, e.Clock = h.Source, h.Line, h.Lines, h.Time, h.Clock
-			e.Untimed = h.Untimed
-			if h.Stream != "" {
-				e.Stream = h.Stream
+			e.Source = head.Source
+			e.Line = head.Line
+			e.Lines = head.Lines
+			e.Time = head.Time
+			e.Clock = head.Clock
+			e.Untimed = head.Untimed
+			if head.Stream != "" {
+				e.Stream = head.Stream
 			}
 		}
 		out[p] = e
-		x.cache.put(id, e)
+		idx.cache.put(id, e)
 	}
 }
 
@@ -96,6 +104,7 @@ func sliceLines(raw []byte, skip, n int) []byte {
 		}
 		raw = raw[i+1:]
 	}
+
 	end := 0
 	for ; n > 0; n-- {
 		i := bytes.IndexByte(raw[end:], '\n')
@@ -114,11 +123,13 @@ const maxReadBytes = 8 << 20
 func (f *File) readLines(from, to int) ([]byte, error) {
 	f.index.mu.RLock()
 	mark := min(from/checkpointInterval, len(f.checkpoints)-1)
-	start, end := f.checkpoints[mark], f.end
+	start := f.checkpoints[mark]
+	end := f.end
 	if m := (to + checkpointInterval - 1) / checkpointInterval; m < len(f.checkpoints) {
 		end = f.checkpoints[m]
 	}
 	f.index.mu.RUnlock()
+
 	buf := make([]byte, min(end-start, maxReadBytes))
 	n, err := f.file.ReadAt(buf, start)
 	if n < len(buf) && err != nil {

@@ -31,9 +31,11 @@ func (idx *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, do
 		total += f.end - f.checkpoints[0]
 	}
 	idx.mu.RUnlock()
+
 	for _, f := range files {
-		s := fileSearcher{x: idx, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total,
-			found: found}
+		s := fileSearcher{
+			idx: idx, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found,
+		}
 		if err := s.run(ctx); err != nil {
 			return err
 		}
@@ -44,7 +46,7 @@ func (idx *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, do
 }
 
 type fileSearcher struct {
-	x           *Index
+	idx         *Index
 	f           *File
 	keep        func(*event.Event) bool
 	need        []byte
@@ -65,49 +67,56 @@ type fileSearcher struct {
 const scanBlockBytes = 256 << 10
 
 func (s *fileSearcher) run(ctx context.Context) error {
-	s.x.mu.RLock()
-	s.start, s.end = s.f.checkpoints[0], s.f.end
+	s.idx.mu.RLock()
+	s.start = s.f.checkpoints[0]
+	s.end = s.f.end
 	for i := range s.f.count {
 		s.ids = append(s.ids, s.f.id(i))
 	}
-	rising := s.f.inLineOrder
-	s.x.mu.RUnlock()
-	if !rising {
+	inLineOrder := s.f.inLineOrder
+	s.idx.mu.RUnlock()
+
+	if !inLineOrder {
 		sort.SliceStable(s.ids, func(a, b int) bool { return s.f.firstLineOf(s.ids[a]) < s.f.firstLineOf(s.ids[b]) })
 	}
 	if s.match == nil && s.need == nil {
 		return s.filterHeads(ctx)
 	}
+
 	buf := make([]byte, scanBlockBytes)
-	have, at := 0, s.start
+	buffered := 0
+	at := s.start
 	s.decided = true
-	for at < s.end || have > 0 {
+	for at < s.end || buffered > 0 {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if have == len(buf) {
+
+		if buffered == len(buf) {
 			buf = append(buf, make([]byte, len(buf))...)
 		}
-		n, err := s.f.file.ReadAt(buf[have:have+int(min(int64(len(buf)-have), s.end-at))], at)
+		n, err := s.f.file.ReadAt(buf[buffered:buffered+int(min(int64(len(buf)-buffered), s.end-at))], at)
 		if err != nil && err != io.EOF {
 			return err
 		}
 		at += int64(n)
-		have += n
-		end := bytes.LastIndexByte(buf[:have], '\n') + 1
+		buffered += n
+
+		end := bytes.LastIndexByte(buf[:buffered], '\n') + 1
 		if at >= s.end || n == 0 {
-			end = have
+			end = buffered
 			at = s.end
 		}
 		if end == 0 {
 			continue
 		}
+
 		if s.need != nil {
 			s.searchBlock(buf[:end])
 		} else {
 			s.matchLines(buf[:end])
 		}
-		have = copy(buf, buf[end:have])
+		buffered = copy(buf, buf[end:buffered])
 		s.found(s.batch, s.done+at-s.start, s.total)
 		s.batch = nil
 	}
@@ -118,23 +127,27 @@ func (s *fileSearcher) run(ctx context.Context) error {
 // visiting every line.
 func (s *fileSearcher) searchBlock(b []byte) {
 	s.lowered = textutil.AppendLower(s.lowered[:0], b)
-	s.x.mu.RLock()
-	defer s.x.mu.RUnlock()
+	s.idx.mu.RLock()
+	defer s.idx.mu.RUnlock()
+
 	at := 0
 	for {
 		i := bytes.Index(s.lowered[at:], s.need)
 		if i < 0 {
 			break
 		}
+
 		begin := at + bytes.LastIndexByte(s.lowered[at:at+i], '\n') + 1
 		s.line += bytes.Count(s.lowered[at:begin], []byte{'\n'})
 		end := len(b)
 		if k := bytes.IndexByte(s.lowered[at+i:], '\n'); k >= 0 {
 			end = at + i + k
 		}
+
 		if s.match == nil || s.match(b[begin:end]) {
 			s.addCurrentRecord()
 		}
+
 		at = begin
 		if end == len(b) {
 			break
@@ -148,7 +161,7 @@ func (s *fileSearcher) searchBlock(b []byte) {
 // addCurrentRecord adds the record that contains the current line to the batch, unless it is already there.
 func (s *fileSearcher) addCurrentRecord() {
 	n := sort.Search(len(s.ids)-s.next, func(i int) bool {
-		_, r := s.x.record(s.ids[s.next+i])
+		_, r := s.idx.record(s.ids[s.next+i])
 		return int(r.line) > s.line
 	})
 	if n == 0 && (s.next == 0 || s.decided) {
@@ -158,14 +171,15 @@ func (s *fileSearcher) addCurrentRecord() {
 		s.next += n
 		s.decided = false
 	}
+
 	id := s.ids[s.next-1]
-	_, r := s.x.record(id)
+	_, r := s.idx.record(id)
 	if r.lines < 255 && s.line >= int(r.line)+int(r.lines) {
 		return
 	}
 	s.decided = true
 	if s.keep != nil {
-		if h := s.x.head(id); !s.keep(&h) {
+		if h := s.idx.head(id); !s.keep(&h) {
 			return
 		}
 	}
@@ -174,8 +188,8 @@ func (s *fileSearcher) addCurrentRecord() {
 
 // matchLines calls s.match for each line of b. Records are sorted by line, so one pass pairs lines with records.
 func (s *fileSearcher) matchLines(b []byte) {
-	s.x.mu.RLock()
-	defer s.x.mu.RUnlock()
+	s.idx.mu.RLock()
+	defer s.idx.mu.RUnlock()
 	for len(b) > 0 {
 		line := b
 		if i := bytes.IndexByte(b, '\n'); i >= 0 {
@@ -183,22 +197,25 @@ func (s *fileSearcher) matchLines(b []byte) {
 		} else {
 			b = nil
 		}
+
 		for s.next < len(s.ids) {
 			id := s.ids[s.next]
-			_, r := s.x.record(id)
+			_, r := s.idx.record(id)
 			if int(r.line) > s.line {
 				break
 			}
 			s.next++
-			s.decided, s.recordEnd = false, int(r.line)+int(r.lines)
+			s.decided = false
+			s.recordEnd = int(r.line) + int(r.lines)
 			if r.lines == 255 {
 				s.recordEnd = 1 << 62
 			}
 			if s.keep != nil {
-				s.head = s.x.head(id)
+				s.head = s.idx.head(id)
 				s.decided = !s.keep(&s.head)
 			}
 		}
+
 		s.line++
 		if s.decided || s.line > s.recordEnd {
 			continue
@@ -216,15 +233,17 @@ func (s *fileSearcher) filterHeads(ctx context.Context) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
+
 		n := min(len(s.ids), chunkSize)
-		s.x.mu.RLock()
+		s.idx.mu.RLock()
 		for _, id := range s.ids[:n] {
-			h := s.x.head(id)
+			h := s.idx.head(id)
 			if s.keep == nil || s.keep(&h) {
 				s.batch = append(s.batch, id)
 			}
 		}
-		s.x.mu.RUnlock()
+		s.idx.mu.RUnlock()
+
 		s.ids = s.ids[n:]
 		s.found(s.batch, s.done, s.total)
 		s.batch = nil

@@ -31,12 +31,14 @@ func parseField(t token) (fieldMatcher, bool) {
 	if strings.Trim(f.value, "*") == "" {
 		f.value = "*"
 	}
+
 	key := regexp.QuoteMeta(f.key)
 	if i := strings.LastIndexByte(f.key, '.'); i >= 0 { // a nested field is logged under its last name
 		key = "(?:" + key + "|" + regexp.QuoteMeta(f.key[i+1:]) + ")"
 	}
 	value := strings.ReplaceAll(regexp.QuoteMeta(f.value), `\*`, `[^"\]]*`)
-	// all input is quoted
+
+	// MustCompile cannot panic, because the key and the value are quoted.
 	f.re = regexp.MustCompile(`(?i)(?:^|[^\w.-])` + key + `\\?"?\s*[:=]\s*[\\\["{]*` + value + `(?:$|[^\w.:-])`)
 	return f, true
 }
@@ -96,9 +98,11 @@ func isLikelyTypo(a, b string) bool {
 		}
 		break
 	}
+
 	if len(a) == len(b)+1 && strings.HasPrefix(a, b) {
 		return true
 	}
+
 	at := 0
 	for i := range len(b) {
 		if at < len(a) && a[at] == b[i] {
@@ -121,6 +125,7 @@ func (q *Query) Warning(known Names) string {
 				}
 			}
 		}
+
 		if p := strings.TrimPrefix(t.Text, "!"); hasKey(p, "source") && len(known.Sources) > 0 {
 			_, p = splitOperator(p[len("source"):])
 			matches := func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) }

@@ -14,7 +14,8 @@ func matchFuzzyWord(line, w []byte) bool {
 		at := 1
 		for j := i + 1; j < len(line) && j-i < maxSpan && isWordByte(line[j]); j++ {
 			if line[j] == w[at] {
-				if at++; at == len(w) {
+				at++
+				if at == len(w) {
 					return true
 				}
 			}

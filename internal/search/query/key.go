@@ -26,7 +26,8 @@ func parseKeyedTerm(s string) (t Term, ok bool, err error) {
 			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) },
 		}
 	case hasKey(s, "rule"):
-		if _, t.rule = splitOperator(s[len("rule"):]); t.rule == "" {
+		_, t.rule = splitOperator(s[len("rule"):])
+		if t.rule == "" {
 			return t, true, fmt.Errorf("rule: needs a rule ID, which may contain *")
 		}
 		t.Description = "matched by this rule"

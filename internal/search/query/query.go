@@ -76,6 +76,7 @@ func Parse(s string, known Names) (*Query, error) {
 	if s == "" {
 		return nil, nil
 	}
+
 	if isPastedLine(s) {
 		q.Terms = []Term{exactTerm(s)}
 		q.Terms[0].highlight = "" // do not highlight the whole line
@@ -96,6 +97,7 @@ func Parse(s string, known Names) (*Query, error) {
 	if len(q.Terms) == 0 {
 		return nil, nil
 	}
+
 	var patterns []string
 	for _, t := range q.Terms {
 		if t.highlight != "" && !t.Negated {
@@ -128,8 +130,10 @@ func tokenize(s string) ([]token, error) {
 		var t token
 		whole := s
 		if s[0] == '!' && len(s) > 1 {
-			t.negated, s = true, s[1:]
+			t.negated = true
+			s = s[1:]
 		}
+
 		end := strings.IndexByte(s, ' ')
 		if end < 0 {
 			end = len(s)
@@ -140,7 +144,9 @@ func tokenize(s string) ([]token, error) {
 			if n < 0 {
 				return nil, fmt.Errorf(`missing closing quote`)
 			}
-			t.text, t.exact, s = s[1:n+1], true, s[n+2:]
+			t.text = s[1 : n+1]
+			t.exact = true
+			s = s[n+2:]
 		case s[0] == '/' && len(s) > 1 && strings.IndexByte(s[1:], '/') > 0:
 			n := strings.IndexByte(s[1:], '/') + 2
 			t.text, s = s[:n], s[n:]
@@ -154,6 +160,7 @@ func tokenize(s string) ([]token, error) {
 			}
 			t.text, s = s[:end], s[end:]
 		}
+
 		t.raw = strings.TrimSpace(whole[:len(whole)-len(s)])
 		if t.text != "" {
 			out = append(out, t)
@@ -168,15 +175,18 @@ func (q *Query) parseTerm(t token, known Names) (Term, error) {
 		parsed.Negated = t.negated
 		return parsed, nil
 	}
+
 	parsed, ok, err := parseKeyedTerm(t.text)
 	if err != nil || ok {
 		parsed.Negated = parsed.Negated != t.negated
 		return parsed, err
 	}
+
 	if parsed, ok := parseImplicitTerm(t.text, known); ok {
 		parsed.Negated = t.negated
 		return parsed, nil
 	}
+
 	if f, ok := parseField(t); ok {
 		q.checkKeyTypo(f.key, "=", "a field match")
 		return Term{
@@ -187,6 +197,7 @@ func (q *Query) parseTerm(t token, known Names) (Term, error) {
 			highlight:    regexp.QuoteMeta(f.value),
 		}, nil
 	}
+
 	if key, _, ok := strings.Cut(t.text, ":"); ok {
 		q.checkKeyTypo(key, ":", "plain text")
 	}
@@ -221,6 +232,7 @@ func parseTextTerm(s string) (Term, error) {
 			highlight:   s[1 : len(s)-1],
 		}, nil
 	}
+
 	if letters, ok := strings.CutPrefix(strings.ToLower(s), "~"); ok && len(letters) > 1 {
 		text := []byte(letters)
 		return Term{
@@ -228,6 +240,7 @@ func parseTextTerm(s string) (Term, error) {
 			matchLine:   func(_, low []byte) bool { return matchFuzzyWord(low, text) },
 		}, nil
 	}
+
 	var alternatives [][]byte
 	var patterns []string
 	for part := range strings.SplitSeq(s, "|") {
@@ -237,21 +250,27 @@ func parseTextTerm(s string) (Term, error) {
 		}
 	}
 	if len(alternatives) == 0 {
-		alternatives, patterns = [][]byte{[]byte(s)}, []string{regexp.QuoteMeta(s)}
+		alternatives = [][]byte{[]byte(s)}
+		patterns = []string{regexp.QuoteMeta(s)}
 	}
+
 	t := Term{Description: "word", highlight: strings.Join(patterns, "|")}
 	if len(alternatives) == 1 {
 		t.requiredText = alternatives[0]
 	} else {
 		t.Description = "any of these words"
 	}
+
 	var re *regexp.Regexp
 	if strings.ContainsAny(s, `\^$*+?()[]{}`) {
-		if re, _ = regexp.Compile("(?i)" + s); re != nil {
-			t.requiredText, t.Description = nil, "text or regular expression"
+		re, _ = regexp.Compile("(?i)" + s)
+		if re != nil {
+			t.requiredText = nil
+			t.Description = "text or regular expression"
 			t.highlight += "|" + s
 		}
 	}
+
 	t.matchLine = func(line, low []byte) bool {
 		for _, w := range alternatives {
 			if containsText(low, w) {
@@ -268,6 +287,7 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 	if t, ok := parseSubjectTerm(s, known); ok {
 		return t, true
 	}
+
 	if l := event.ParseLevel(s); l != event.LevelUnknown && s == strings.ToLower(s) {
 		desc := map[event.Level]string{event.LevelWarning: "warning or above", event.LevelError: "error or above"}[l]
 		if desc == "" {
@@ -275,22 +295,24 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 		}
 		return Term{Description: desc, matchMeta: func(h *recordMeta) bool { return h.e.Level >= l }}, true
 	}
+
 	from, to, ranged := strings.Cut(s, "-")
 	if !ranged {
 		to = from
 	}
-	a, okA := ParseTimeOfDay(from)
-	b, okB := ParseTimeOfDay(to)
-	if !okA || !okB {
+	start, startOK := ParseTimeOfDay(from)
+	end, endOK := ParseTimeOfDay(to)
+	if !startOK || !endOK {
 		return Term{}, false
 	}
 	if !ranged {
-		b += timePrecision(to) // 20:00 is the whole minute
+		end += timePrecision(to) // 20:00 is the whole minute
 	}
+
 	return Term{Description: TimeRangeTerm, matchMeta: func(h *recordMeta) bool {
 		day := h.day
-		from, to := day.Add(a), day.Add(b)
-		if b < a {
+		from, to := day.Add(start), day.Add(end)
+		if end < start {
 			to = to.Add(24 * time.Hour)
 		}
 		if h.e.Time.Before(from) {
@@ -303,7 +325,7 @@ func parseImplicitTerm(s string, known Names) (Term, bool) {
 	}}, true
 }
 
-// TimeRangeTerm is the description of a term that selects a time of day, on the date in query.day.
+// TimeRangeTerm is the description of a term that selects a time of day, on the date in Query.Day.
 const TimeRangeTerm = "time range"
 
 // ParseTimeOfDay parses 20:00, 20:00:50 or 20:00:50.123 as a duration since midnight.

@@ -26,6 +26,7 @@ func (q *Query) Scan(log Log, nodeOf func(source, stream string) string) index.Q
 	if nodeOf == nil || !slices.ContainsFunc(q.Terms, func(t Term) bool { return t.ownNodes != nil }) {
 		return index.Query{Keep: keep, Need: q.requiredText(), Match: q.lineFilter()}
 	}
+
 	var source, stream, node string // of the record whose lines are being tested
 	bound := Query{Terms: slices.Clone(q.Terms)}
 	for i, t := range q.Terms {
@@ -35,6 +36,7 @@ func (q *Query) Scan(log Log, nodeOf func(source, stream string) string) index.Q
 			}
 		}
 	}
+
 	return index.Query{Match: bound.lineFilter(), Keep: func(e *event.Event) bool {
 		if e.Source != source || e.Stream != stream {
 			source, stream = e.Source, e.Stream
@@ -55,22 +57,25 @@ func (q *Query) metaFilter(log Log, nodeOf func(source, stream string) string) f
 	if len(tests) == 0 {
 		return nil
 	}
-	h := &recordMeta{} // reused, so the predicate is not safe for concurrent use
+
+	meta := &recordMeta{} // reused, so the predicate is not safe for concurrent use
 	if n := log.Len(); n > 0 {
-		h.begin, h.end = log.CorrectedTime(log.At(0)), log.CorrectedTime(log.At(n-1))
+		meta.begin = log.CorrectedTime(log.At(0))
+		meta.end = log.CorrectedTime(log.At(n - 1))
 	}
-	q.Day = cmp.Or(q.Day, h.end.Truncate(24*time.Hour))
-	h.day = q.Day
-	h.node = func() string {
+	q.Day = cmp.Or(q.Day, meta.end.Truncate(24*time.Hour))
+	meta.day = q.Day
+	meta.node = func() string {
 		if nodeOf == nil {
 			return ""
 		}
-		return nodeOf(h.e.Source, h.e.Stream)
+		return nodeOf(meta.e.Source, meta.e.Stream)
 	}
+
 	return func(e *event.Event) bool {
-		h.e = e
+		meta.e = e
 		for i := range tests {
-			if tests[i].matchMeta(h) == tests[i].Negated {
+			if tests[i].matchMeta(meta) == tests[i].Negated {
 				return false
 			}
 		}
@@ -102,6 +107,7 @@ func (q *Query) lineFilter() func([]byte) bool {
 	if len(tests) == 0 {
 		return nil
 	}
+
 	var low []byte
 	decodes := slices.ContainsFunc(tests, func(t Term) bool { return !t.isVerbatim })
 	return func(line []byte) bool {

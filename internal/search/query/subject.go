@@ -39,6 +39,7 @@ func subjectTerm(subjects []diagnosis.Subject) Term {
 			}
 		}
 	}
+
 	t.Description = "about " + strings.Join(names, " or ")
 	if t.ownNodes != nil {
 		t.Description = "by or " + t.Description
@@ -57,6 +58,7 @@ func parseSubjectTerm(s string, known Names) (Term, bool) {
 		}
 		return subjectTerm([]diagnosis.Subject{{Name: name}}), true
 	}
+
 	var subjects []diagnosis.Subject
 	var texts []string // a service may be named after an ordinary word, which still matches as text
 	for word := range strings.SplitSeq(s, "|") {
@@ -68,6 +70,7 @@ func parseSubjectTerm(s string, known Names) (Term, bool) {
 	if subjects == nil || s[0] == '/' {
 		return Term{}, false
 	}
+
 	t := subjectTerm(subjects)
 	if text, err := parseTextTerm(strings.Join(texts, "|")); texts != nil && err == nil {
 		mentions := t.matchLine
@@ -88,7 +91,8 @@ func mentionsAny(line []byte, words [][]byte) bool {
 			}
 			start := from + i
 			startsName := !continuesName(line, start-1, -1) || endsWithEscape(line[:start])
-			if from = start + len(word); startsName && !continuesName(line, from, 1) {
+			from = start + len(word)
+			if startsName && !continuesName(line, from, 1) {
 				return true
 			}
 		}
@@ -117,7 +121,8 @@ func continuesName(line []byte, i, step int) bool {
 // About returns a query for the lines that a subject logged or that mention it.
 func About(s diagnosis.Subject) *Query {
 	t := subjectTerm([]diagnosis.Subject{s})
-	if t.Text = "about=" + s.Name; strings.Contains(s.Name, " ") {
+	t.Text = "about=" + s.Name
+	if strings.Contains(s.Name, " ") {
 		t.Text = `about="` + s.Name + `"`
 	}
 	return &Query{Text: t.Text, Terms: []Term{t}}
