@@ -10,21 +10,24 @@ import (
 // alertWriter returns a writer for Prometheus-style rule files, as read by vmalert and the Loki ruler. It writes one
 // group per category and one alert per rule.
 func alertWriter(kind string, query func(*Options, *exportedRule) string) writer {
-	return func(e *Options, ts []*exportedRule) ([]byte, error) { return e.writeAlerts(ts, kind, query) }
+	return func(opts *Options, exported []*exportedRule) ([]byte, error) {
+		return opts.writeAlerts(exported, kind, query)
+	}
 }
 
 func (o *Options) writeAlerts(
-	ts []*exportedRule,
+	exported []*exportedRule,
 	kind string,
 	query func(*Options, *exportedRule) string,
 ) ([]byte, error) {
 	var groups []*yaml.Node
 	var rules *yaml.Node
 	last := ""
-	for _, t := range ts {
-		name := "zlog-" + t.kind + "-" + t.category
+	for _, rule := range exported {
+		name := "zlog-" + rule.kind + "-" + rule.category
 		if name != last {
-			last, rules = name, yamlList()
+			last = name
+			rules = yamlList()
 			group := yamlMap("name", yamlString(name))
 			if kind != "" {
 				addPair(group, "type", yamlString(kind))
@@ -33,43 +36,45 @@ func (o *Options) writeAlerts(
 			addPair(group, "rules", rules)
 			groups = append(groups, group)
 		}
-		rules.Content = append(rules.Content, o.alert(t, query(o, t)))
+		rules.Content = append(rules.Content, o.alert(rule, query(o, rule)))
 	}
 	return encodeDocuments(yamlMap("groups", yamlList(groups...)))
 }
 
-func (o *Options) alert(t *exportedRule, query string) *yaml.Node {
+func (o *Options) alert(rule *exportedRule, query string) *yaml.Node {
 	labels := yamlMap(
-		"severity", yamlString(string(t.severity)),
-		"kind", yamlString(t.kind),
-		"category", yamlString(t.category),
+		"severity", yamlString(string(rule.severity)),
+		"kind", yamlString(rule.kind),
+		"category", yamlString(rule.category),
 	)
-	if t.confidence != "" {
-		addPair(labels, "confidence", yamlString(string(t.confidence)))
+	if rule.confidence != "" {
+		addPair(labels, "confidence", yamlString(string(rule.confidence)))
 	}
+
 	notes := yamlMap(
-		"title", templateLiteral(oneLine(t.title)),
-		"summary", o.summary(t),
-		"cause", templateLiteral(t.cause),
-		"remedy", templateLiteral(t.remedy),
+		"title", templateLiteral(oneLine(rule.title)),
+		"summary", o.summary(rule),
+		"cause", templateLiteral(rule.cause),
+		"remedy", templateLiteral(rule.remedy),
 	)
-	if t.harmlessWhen != "" {
-		addPair(notes, "harmless", templateLiteral(t.harmlessWhen))
+	if rule.harmlessWhen != "" {
+		addPair(notes, "harmless", templateLiteral(rule.harmlessWhen))
 	}
-	if len(t.formerIDs) > 0 {
-		addPair(notes, "former_ids", yamlString(strings.Join(t.formerIDs, " ")))
+	if len(rule.formerIDs) > 0 {
+		addPair(notes, "former_ids", yamlString(strings.Join(rule.formerIDs, " ")))
 	}
-	if len(t.links) > 0 {
-		addPair(notes, "references", templateLiteral(strings.Join(t.links, "\n")))
+	if len(rule.links) > 0 {
+		addPair(notes, "references", templateLiteral(strings.Join(rule.links, "\n")))
 	}
-	a := yamlMap(
-		"alert", yamlString(strings.TrimPrefix(t.name(), t.kind+"-")),
+
+	alert := yamlMap(
+		"alert", yamlString(strings.TrimPrefix(rule.name(), rule.kind+"-")),
 		"expr", yamlString(query),
 		"labels", labels,
 		"annotations", notes,
 	)
-	a.HeadComment = strings.Join(t.lossComments(), "\n")
-	return a
+	alert.HeadComment = strings.Join(rule.lossComments(), "\n")
+	return alert
 }
 
 // summary returns the summary annotation of an alert, with template references to the node label and the count.

@@ -68,6 +68,7 @@ func combine(j joinKind, of []*condition) *condition {
 			}
 		}
 	}
+
 	switch len(list) {
 	case 0:
 		return nil
@@ -93,6 +94,7 @@ func signatureCondition(sig *rules.Signature) *condition {
 		}
 		return anyOf(c, allOf(not(isJSONObject()), text))
 	}
+
 	c := translate(sig.Conditions(), dumps)
 	if c == nil { // only stack frames identify it, and its exclusions alone would match almost every line
 		return nil
@@ -103,16 +105,16 @@ func signatureCondition(sig *rules.Signature) *condition {
 	return c
 }
 
-// plainTextPrograms are built on the C SDK, or may be, and it cannot log JSON.
+// plainTextPrograms are built on the C SDK, or may be. That SDK cannot log JSON.
 var plainTextPrograms = []string{"sdk-c", "edge-tunnel", "desktop-win", "tunneler", "client", "sdk"}
 
 // translateForPlainText translates an alternative for a line that is not JSON. It returns nil if the alternative tests
 // more than the message and the source location, which are searched for in the whole line:
 //
 //	(77)[  120.250]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2/Connecting] failed to connect
-func translateForPlainText(t *rules.Condition) *condition {
+func translateForPlainText(alternative *rules.Condition) *condition {
 	var all []*condition
-	for _, f := range t.Fields {
+	for _, f := range alternative.Fields {
 		if !slices.Contains([]string{"msg", "text", "file", "func"}, f.Field) {
 			return nil
 		}
@@ -134,13 +136,13 @@ func isJSONObject() *condition {
 }
 
 // translateAlternative translates one alternative of a signature. Crash output is not JSON, so the whole line is its
-// message. If matchesCrash is set or t itself matches crash output, an alternative that tests only the message also
-// applies to lines that are not JSON objects.
-func translateAlternative(t *rules.Condition, matchesCrash bool) *condition {
+// message. If matchesCrash is set or the alternative itself matches crash output, and it tests only the message, it
+// also applies to lines that are not JSON objects.
+func translateAlternative(alternative *rules.Condition, matchesCrash bool) *condition {
 	var asObject, asDump []*condition
 	messageOnly := true
-	for i := range t.Fields {
-		f := &t.Fields[i]
+	for i := range alternative.Fields {
+		f := &alternative.Fields[i]
 		asObject = append(asObject, fieldCondition(f, f.Field))
 		switch f.Field {
 		case "msg":
@@ -149,17 +151,19 @@ func translateAlternative(t *rules.Condition, matchesCrash bool) *condition {
 		case "text":
 			asDump = append(asDump, fieldCondition(f, f.Field))
 		case "frames":
-			asDump, matchesCrash = append(asDump, fieldCondition(f, f.Field)), true
+			asDump = append(asDump, fieldCondition(f, f.Field))
+			matchesCrash = true
 		default:
 			messageOnly = false
 		}
 	}
+
 	c := allOf(asObject...)
 	if !matchesCrash || !messageOnly {
 		return c
 	}
 	line := allOf(append([]*condition{not(isJSONObject())}, asDump...)...)
-	if slices.ContainsFunc(t.Fields, func(f rules.FieldCondition) bool {
+	if slices.ContainsFunc(alternative.Fields, func(f rules.FieldCondition) bool {
 		return f.Field == "frames" || f.Op == rules.OpPrefix && rules.DumpStart.MatchString(f.Text)
 	}) {
 		return line // JSON records have no frames, and their messages never start like a crash
@@ -227,11 +231,12 @@ func (c *condition) weaken(unsupported func(*leaf) string, lost func(*leaf, stri
 		}
 		return nil
 	}
+
 	var list []*condition
 	whole := true
-	for _, x := range c.operands {
-		if y := x.weaken(unsupported, lost, positive); y != nil {
-			list = append(list, y)
+	for _, operand := range c.operands {
+		if weakened := operand.weaken(unsupported, lost, positive); weakened != nil {
+			list = append(list, weakened)
 		} else {
 			whole = false
 		}
@@ -269,20 +274,21 @@ func (c *condition) lineFilterLiterals() []string {
 		return c.leaf.lineFilterLiterals()
 	case joinAny:
 		var list []string
-		for _, x := range c.operands {
-			h := x.lineFilterLiterals()
-			if h == nil {
+		for _, operand := range c.operands {
+			literals := operand.lineFilterLiterals()
+			if literals == nil {
 				return nil
 			}
-			list = append(list, h...)
+			list = append(list, literals...)
 		}
 		slices.Sort(list)
 		return slices.Compact(list)
 	case joinAll:
 		var best []string
-		for _, x := range c.operands {
-			if h := x.lineFilterLiterals(); h != nil && (best == nil || minLen(h) > minLen(best)) {
-				best = h
+		for _, operand := range c.operands {
+			literals := operand.lineFilterLiterals()
+			if literals != nil && (best == nil || minLen(literals) > minLen(best)) {
+				best = literals
 			}
 		}
 		return best
@@ -300,12 +306,14 @@ func (l *leaf) lineFilterLiterals() []string {
 	case rules.OpRegex:
 		texts = rules.RequiredLiterals(l.text)
 	case rules.OpIn:
-		if texts = l.texts; l.fold {
+		texts = l.texts
+		if l.fold {
 			return nil
 		}
 	default:
 		return nil
 	}
+
 	best := ""
 	var list []string
 	for _, t := range texts {
@@ -318,6 +326,7 @@ func (l *leaf) lineFilterLiterals() []string {
 		}
 		list = append(list, run)
 	}
+
 	if l.op == rules.OpRegex { // all of the literals are required, so the longest is enough
 		list = []string{best}
 	}

@@ -21,24 +21,24 @@ import (
 func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 	var out []*exportedRule
 	for i := range dg.When {
-		v := &dg.When[i]
-		t := &exportedRule{
+		variant := &dg.When[i]
+		rule := &exportedRule{
 			kind:       "diagnosis",
 			id:         dg.ID,
-			title:      cmp.Or(v.Title, dg.Title),
-			category:   cmp.Or(v.Kind, dg.Kind),
-			severity:   cmp.Or(v.Severity, dg.Severity),
-			confidence: v.Confidence,
-			summary:    cmp.Or(v.Summary, dg.Summary),
+			title:      cmp.Or(variant.Title, dg.Title),
+			category:   cmp.Or(variant.Kind, dg.Kind),
+			severity:   cmp.Or(variant.Severity, dg.Severity),
+			confidence: variant.Confidence,
+			summary:    cmp.Or(variant.Summary, dg.Summary),
 			cause:      oneLine(dg.CauseText()),
 			remedy:     formatSteps(set.ExpandSteps(dg.Remedy.Get())),
 			links:      dg.References,
 		}
 		if len(dg.When) > 1 {
-			t.variant = i + 1
+			rule.variant = i + 1
 		}
-		t.addSteps(set, v)
-		out = append(out, t)
+		rule.addSteps(set, variant)
+		out = append(out, rule)
 	}
 	return out
 }
@@ -47,17 +47,17 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 	var first *rules.Step
 	for i := range v.Steps {
-		st := &v.Steps[i]
-		switch ids := slices.Concat(st.See, st.Absent); {
-		case len(st.Maybe) > 0: // optional evidence, not a condition
-		case len(st.Absent) > 0:
-			er.addLoss(st.String(), "a query cannot distinguish an absent message from missing logs")
+		step := &v.Steps[i]
+		switch ids := slices.Concat(step.See, step.Absent); {
+		case len(step.Maybe) > 0: // optional evidence, not a condition
+		case len(step.Absent) > 0:
+			er.addLoss(step.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
-			er.addLoss(st.String(), "this is derived from the cluster's history, not from a single line")
+			er.addLoss(step.String(), "this is derived from the cluster's history, not from a single line")
 		case first == nil:
-			first = st
-			er.addStep(set, st)
-		case er.followedBy == nil && isSimpleSequence(first, st) && !slices.Equal(first.See, st.See):
+			first = step
+			er.addStep(set, step)
+		case er.followedBy == nil && isSimpleSequence(first, step) && !slices.Equal(first.See, step.See):
 			er.followedBy = &exportedRule{
 				kind:     er.kind,
 				id:       er.id,
@@ -65,15 +65,16 @@ func (er *exportedRule) addSteps(set *rules.Set, v *rules.Variant) {
 				title:    er.title,
 				category: er.category,
 				severity: er.severity,
-				summary:  st.String(),
-				window:   st.Within.To.Duration,
+				summary:  step.String(),
+				window:   step.Within.To.Duration,
 			}
-			er.followedBy.addStep(set, st)
+			er.followedBy.addStep(set, step)
 			er.losses = append(er.losses, er.followedBy.losses...)
 		default:
-			er.addLoss(st.String(), "a query cannot correlate two lines by order or time")
+			er.addLoss(step.String(), "a query cannot correlate two lines by order or time")
 		}
 	}
+
 	if len(er.parts) == 0 && len(er.losses) == 0 {
 		er.addLoss("this alternative", "it does not match any log line")
 	}
@@ -95,17 +96,20 @@ func (er *exportedRule) addLoss(condition, why string) {
 	er.losses = append(er.losses, er.newLoss(condition, why))
 }
 
-// addStep adds the signatures of st to er, along with its required counts and its conditions on captured values.
-func (er *exportedRule) addStep(set *rules.Set, st *rules.Step) {
-	er.minMatches, er.minNodes, er.perNode = max(st.Times, 1), st.Nodes, st.At != ""
-	if st.Times > 1 || st.Nodes > 1 {
-		er.window = st.In.Duration
+// addStep adds the signatures of step to er, along with its required counts and its conditions on captured values.
+func (er *exportedRule) addStep(set *rules.Set, step *rules.Step) {
+	er.minMatches = max(step.Times, 1)
+	er.minNodes = step.Nodes
+	er.perNode = step.At != ""
+	if step.Times > 1 || step.Nodes > 1 {
+		er.window = step.In.Duration
 	}
-	for _, id := range st.See {
+
+	for _, id := range step.See {
 		sig := set.Signature(id)
 		var extra []*condition
 		never := false
-		for _, term := range st.Where {
+		for _, term := range step.Where {
 			c, why := captureCondition(sig, term.Name, term.Value)
 			switch {
 			case why == neverHoldsReason:
@@ -115,18 +119,20 @@ func (er *exportedRule) addStep(set *rules.Set, st *rules.Step) {
 			}
 			extra = append(extra, c)
 		}
-		for _, term := range st.Bind {
+		for _, term := range step.Bind {
 			c, _ := captureCondition(sig, term.Name, "!")
 			extra = append(extra, c)
 		}
+
 		if never {
 			continue
 		}
 		er.addSignature(sig, allOf(extra...))
 	}
-	er.groupByBindings(set, st)
+
+	er.groupByBindings(set, step)
 	er.when = anyOfParts(er.parts)
-	er.fillSummary(st)
+	er.fillSummary(step)
 }
 
 // groupByBindings groups the matches of a repeated step by the fields that the step binds.
@@ -135,7 +141,8 @@ func (er *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 		return
 	}
 	for _, term := range st.Bind {
-		name, field := term.Name, ""
+		name := term.Name
+		field := ""
 		for _, id := range st.See {
 			from := captureSources(set.Signature(id), name)
 			isWholeField := len(from) == 1 && from[0].Pattern() == "" && from[0].Text == ""
@@ -183,17 +190,18 @@ func captureCondition(sig *rules.Signature, name, want string) (*condition, stri
 	case op == "!" && want == "":
 		return captureExistsCondition(from, description)
 	}
+
 	var ways, empty []*condition
-	for _, x := range from {
-		if x.Pattern() != "" || x.Text != "" {
+	for _, extractor := range from {
+		if extractor.Pattern() != "" || extractor.Text != "" {
 			return nil, "the value is extracted by a regular expression"
 		}
-		c, why := comparisonCondition(x.Field, op, want, description)
+		c, why := comparisonCondition(extractor.Field, op, want, description)
 		if c == nil {
 			return nil, why
 		}
 		ways = append(ways, allOf(append(slices.Clone(empty), c)...))
-		empty = append(empty, not(leafCondition(nonEmptyLeaf(x.Field, description))))
+		empty = append(empty, not(leafCondition(nonEmptyLeaf(extractor.Field, description))))
 	}
 	return anyOf(ways...), ""
 }
@@ -204,14 +212,17 @@ func comparisonCondition(field, op, want, description string) (*condition, strin
 	l := leaf{field: field, description: description}
 	switch op {
 	case "", "=", "!":
-		l.op, l.texts = rules.OpIn, strings.Split(want, "|")
+		l.op = rules.OpIn
+		l.texts = strings.Split(want, "|")
 	case "~", "!~":
-		l.op, l.text = rules.OpContains, want
+		l.op = rules.OpContains
+		l.text = want
 	case "<", ">":
 		if _, err := strconv.ParseFloat(want, 64); err != nil {
 			return nil, "a query cannot compare durations"
 		}
-		l.op, l.text = map[string]rules.Op{"<": rules.OpLess, ">": rules.OpGreater}[op], want
+		l.op = map[string]rules.Op{"<": rules.OpLess, ">": rules.OpGreater}[op]
+		l.text = want
 	default:
 		return nil, "the comparison " + op + " is not supported"
 	}
@@ -255,6 +266,7 @@ func groupIsNeverEmpty(pattern string) bool {
 	if err != nil {
 		return false
 	}
+
 	holds := false
 	var walk func(*syntax.Regexp, bool)
 	walk = func(re *syntax.Regexp, sure bool) {

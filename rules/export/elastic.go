@@ -31,51 +31,53 @@ type jsonObject = map[string]any
 // writeElastic writes a request body for /INDEX/_msearch, with an empty header line and a search for each rule. Every
 // hit reports the rule's name in matched_queries. The aggregation "enough" lists the affected nodes and has the rule's
 // description in its meta field. Counting windows end at the current time.
-func writeElastic(e *Options, ts []*exportedRule) ([]byte, error) {
+func writeElastic(opts *Options, exported []*exportedRule) ([]byte, error) {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	enc.SetEscapeHTML(false)
-	for _, t := range ts {
+	for _, rule := range exported {
 		if err := enc.Encode(jsonObject{}); err != nil {
 			return nil, err
 		}
-		if err := enc.Encode(e.elasticSearchBody(t)); err != nil {
+		if err := enc.Encode(opts.elasticSearchBody(rule)); err != nil {
 			return nil, err
 		}
 	}
 	return b.Bytes(), nil
 }
 
-func (o *Options) elasticSearchBody(t *exportedRule) jsonObject {
-	filter := []any{o.elasticMatch(t)}
+func (o *Options) elasticSearchBody(rule *exportedRule) jsonObject {
+	filter := []any{o.elasticMatch(rule)}
 	if o.Selector != "" {
 		filter = append(filter, jsonObject{"query_string": jsonObject{"query": o.Selector}})
 	}
-	if t.needsCount() {
-		since := jsonObject{"gte": "now-" + o.timeWindow(t).String()}
+	if rule.needsCount() {
+		since := jsonObject{"gte": "now-" + o.timeWindow(rule).String()}
 		filter = append(filter, jsonObject{"range": jsonObject{"@timestamp": since}})
 	}
-	for _, f := range t.groupBy {
+	for _, f := range rule.groupBy {
 		filter = append(filter, jsonObject{"exists": jsonObject{"field": f}})
 	}
+
 	about := jsonObject{
-		"rule":     t.name(),
-		"title":    oneLine(t.title),
-		"severity": t.severity,
-		"cause":    t.cause,
-		"remedy":   t.remedy,
+		"rule":     rule.name(),
+		"title":    oneLine(rule.title),
+		"severity": rule.severity,
+		"cause":    rule.cause,
+		"remedy":   rule.remedy,
 	}
-	if t.confidence != "" {
-		about["confidence"] = t.confidence
+	if rule.confidence != "" {
+		about["confidence"] = rule.confidence
 	}
-	if t.needsParsedFields() {
-		about["needs_fields"] = t.fields()
+	if rule.needsParsedFields() {
+		about["needs_fields"] = rule.fields()
 	}
-	if r := t.lossComments(); len(r) > 0 {
-		about["weakened"] = r
+	if losses := rule.lossComments(); len(losses) > 0 {
+		about["weakened"] = losses
 	}
-	body := jsonObject{"query": jsonObject{"bool": jsonObject{"_name": t.name(), "filter": filter}}, "size": 10}
-	group := o.elasticAggregation(t)
+
+	body := jsonObject{"query": jsonObject{"bool": jsonObject{"_name": rule.name(), "filter": filter}}, "size": 10}
+	group := o.elasticAggregation(rule)
 	group["meta"] = about
 	body["aggs"] = jsonObject{"enough": group}
 	return body
@@ -89,6 +91,7 @@ func (o *Options) elasticAggregation(t *exportedRule) jsonObject {
 		// Without missing, a wrong --node-label would silently leave no buckets.
 		func(f string) jsonObject { return jsonObject{"field": f, "missing": "unknown"} },
 	)
+
 	often := jsonObject{"min_doc_count": t.minMatches}
 	var group jsonObject
 	switch len(keys) {
@@ -101,6 +104,7 @@ func (o *Options) elasticAggregation(t *exportedRule) jsonObject {
 		often["terms"] = keys
 		group = jsonObject{"multi_terms": often}
 	}
+
 	if t.minNodes > 1 || len(keys) == 0 {
 		group["aggs"] = jsonObject{
 			"nodes": jsonObject{"cardinality": jsonObject{"field": o.Node + o.Keyword}},
@@ -120,6 +124,7 @@ func (o *Options) elasticMatch(t *exportedRule) jsonObject {
 	if t.needsParsedFields() {
 		return parsed
 	}
+
 	hasRaw := jsonObject{"exists": jsonObject{"field": rawField}}
 	return jsonObject{"bool": jsonObject{"minimum_should_match": 1, "should": []jsonObject{
 		{"bool": jsonObject{"filter": []jsonObject{hasRaw, elasticQuery(t.when, rawLeaf)}}},

@@ -34,6 +34,7 @@ func rawLeaf(l *leaf) jsonObject {
 	}
 	path := mapSlice(strings.Split(l.field, "."), luceneInJSON.quote)
 	pattern := `.*\"` + strings.Join(path, `(\.|\": ?\{[^}]*\")`) + `\": ?`
+
 	switch value := l.valuePattern(); {
 	case l.testsPresenceOnly():
 		pattern += `([^\"n ]|\"[^\"]).*` // neither null nor ""
@@ -51,6 +52,7 @@ func rawLeaf(l *leaf) jsonObject {
 			pattern += `\"(` + text + `)\".*`
 		}
 	}
+
 	if len(pattern) > maxElasticRegexp {
 		return nil
 	}

@@ -171,23 +171,25 @@ func IsAlertFormat(to string) bool { return languages[to].isAlert }
 // If the language cannot express some conditions, Write returns an error of type Losses that lists them all. With
 // Weaken, it omits those conditions instead, along with any rule that has none left. With Skip, it omits the affected
 // rules. The second result lists what was omitted.
-func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte, Losses, error) {
-	lang, ok := languages[e.To]
+func Write(set *rules.Set, opts Options, choose func(kind, id string) bool) ([]byte, Losses, error) {
+	lang, ok := languages[opts.To]
 	if !ok {
-		return nil, nil, fmt.Errorf("%q: want %s", e.To, strings.Join(Languages, ", "))
+		return nil, nil, fmt.Errorf("%q: want %s", opts.To, strings.Join(Languages, ", "))
 	}
-	e.Node, e.Window = cmp.Or(e.Node, "node"), cmp.Or(e.Window, 10*time.Minute)
+	opts.Node = cmp.Or(opts.Node, "node")
+	opts.Window = cmp.Or(opts.Window, 10*time.Minute)
+
 	var out []*exportedRule
 	var refused, accepted Losses
-	for _, t := range selectRules(set, choose) {
-		lost, left := t.dropUnsupported(&e, lang)
-		weakened := set.Diagnosis(t.id) != nil && set.Diagnosis(t.id).ExportWeakened
-		mayWeaken := e.Weaken || weakened && !e.Skip // Skip overrides the rule's own export-weakened
+	for _, rule := range selectRules(set, choose) {
+		lost, left := rule.dropUnsupported(&opts, lang)
+		weakened := set.Diagnosis(rule.id) != nil && set.Diagnosis(rule.id).ExportWeakened
+		mayWeaken := opts.Weaken || weakened && !opts.Skip // Skip overrides the rule's own export-weakened
 		switch {
 		case len(lost) == 0, left && mayWeaken:
-			t.losses = lost
-			out = append(out, t)
-		case e.Weaken || e.Skip || weakened:
+			rule.losses = lost
+			out = append(out, rule)
+		case opts.Weaken || opts.Skip || weakened:
 			for i := range lost {
 				lost[i].LeftOut = true
 			}
@@ -196,13 +198,15 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 		}
 		accepted = append(accepted, lost...)
 	}
+
 	if len(refused) > 0 {
 		return nil, nil, refused
 	}
 	if len(out) == 0 {
 		return nil, accepted, errors.New("no rules are left to export")
 	}
-	data, err := lang.write(&e, out)
+
+	data, err := lang.write(&opts, out)
 	return data, accepted, err
 }
 
@@ -221,6 +225,7 @@ func selectRules(set *rules.Set, choose func(kind, id string) bool) []*exportedR
 			out = append(out, fromDiagnosis(set, dg)...)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b *exportedRule) int {
 		return cmp.Or(
 			cmp.Compare(b.kind, a.kind),
@@ -265,41 +270,46 @@ func anyOfParts(parts []signaturePart) *condition {
 
 // dropUnsupported removes the conditions of er that lang cannot express. It returns them and reports whether a usable
 // rule remains.
-func (er *exportedRule) dropUnsupported(e *Options, lang language) (lost Losses, left bool) {
+func (er *exportedRule) dropUnsupported(opts *Options, lang language) (lost Losses, usable bool) {
 	lost = er.losses
 	if er.followedBy != nil && !lang.hasOrdering {
 		lost = append(lost, er.newLoss(er.followedBy.summary, "a query cannot correlate two lines by order or time"))
 		er.followedBy = nil
 	}
+
 	add := func(l *leaf, why string) {
 		if !slices.ContainsFunc(lost, func(o Loss) bool { return o.Condition == l.description }) {
 			lost = append(lost, er.newLoss(l.description, why))
 		}
 	}
-	for r := er; r != nil; r = r.followedBy {
-		for i := range r.parts {
-			when := &r.parts[i].when
+
+	for step := er; step != nil; step = step.followedBy {
+		for i := range step.parts {
+			when := &step.parts[i].when
 			nothing := er.newLoss("remaining conditions", "there are none, so every line would match")
 			if *when == nil {
 				nothing = er.newLoss("stack trace", "a log store keeps each line separately")
 			}
-			if *when = (*when).weaken(func(l *leaf) string { return lang.unsupported(e, l) }, add, true); *when == nil {
+			*when = (*when).weaken(func(l *leaf) string { return lang.unsupported(opts, l) }, add, true)
+			if *when == nil {
 				return append(lost, nothing), false
 			}
 		}
-		r.when = anyOfParts(r.parts)
-		if len(r.parts) == 0 {
+		step.when = anyOfParts(step.parts)
+		if len(step.parts) == 0 {
 			return lost, false
 		}
 	}
-	for _, l := range [...][2]string{{"node", e.Node}, {"cluster", e.Cluster}} {
+
+	for _, l := range [...][2]string{{"node", opts.Node}, {"cluster", opts.Cluster}} {
 		what, label := l[0], l[1]
-		if label != "" && e.To != "sigma" && slices.Contains(er.when.appendFields(nil), label) {
+		if label != "" && opts.To != "sigma" && slices.Contains(er.when.appendFields(nil), label) {
 			why := "it conflicts with the " + what + " label; change --" + what + "-label"
 			return append(lost, er.newLoss("field "+label, why)), false
 		}
 	}
-	if e.To == "sigma" && er.minNodes > 1 && er.minMatches > er.minNodes {
+
+	if opts.To == "sigma" && er.minNodes > 1 && er.minMatches > er.minNodes {
 		lost = append(lost,
 			er.newLoss(fmt.Sprintf("%d times", er.minMatches), "Sigma counts events or nodes, not both"))
 		er.minMatches = er.minNodes

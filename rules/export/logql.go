@@ -47,6 +47,7 @@ func (o *Options) logQLCount(t *exportedRule) string {
 	if len(by) > 0 {
 		group = " by (" + strings.Join(by, ", ") + ")"
 	}
+
 	count := "(count_over_time(" + o.logQL(t) + " [" + o.timeWindow(t).String() + "]))"
 	q := "sum" + group + " " + count + " >= " + strconv.Itoa(t.minMatches)
 	if t.minNodes > 1 {
@@ -79,6 +80,7 @@ func (l *leaf) logQL(not bool) string {
 	if l.field != wholeLine {
 		name = logQLName(l.field)
 	}
+
 	equal, like := "=", "=~"
 	if not {
 		equal, like = "!=", "!~"
@@ -87,6 +89,7 @@ func (l *leaf) logQL(not bool) string {
 		return name + map[bool]string{false: "!=", true: "="}[not] + `""`
 	}
 	const anyPrefix = `(?s).*`
+
 	switch l.op {
 	case rules.OpContains:
 		return name + like + quoteLiteral(anyPrefix+regexp.QuoteMeta(l.text)+".*")
@@ -104,6 +107,7 @@ func (l *leaf) logQL(not bool) string {
 		}
 		return name + like + quoteLiteral(alternation(l.texts))
 	}
+
 	number := quoteLiteral(strings.Trim(numberPattern, "^$"))
 	if not {
 		return "(" + name + "!~" + number + " or " + name + negatedSymbols[l.op] + l.text + ")"

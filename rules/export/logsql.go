@@ -24,20 +24,20 @@ func unsupportedInLogsQL(_ *Options, l *leaf) string {
 // count of matches, and lines builds the others. Each query is preceded by # comments with its name and its omitted
 // conditions.
 func queryWriter(lines, counted func(*Options, *exportedRule) string) writer {
-	return func(e *Options, ts []*exportedRule) ([]byte, error) {
+	return func(opts *Options, exported []*exportedRule) ([]byte, error) {
 		var b bytes.Buffer
-		for i, t := range ts {
+		for i, rule := range exported {
 			if i > 0 {
 				b.WriteByte('\n')
 			}
-			for _, line := range append([]string{t.heading()}, t.lossComments()...) {
+			for _, line := range append([]string{rule.heading()}, rule.lossComments()...) {
 				fmt.Fprintf(&b, "# %s\n", line)
 			}
 			query := lines
-			if t.needsCount() {
+			if rule.needsCount() {
 				query = counted
 			}
-			b.WriteString(query(e, t) + "\n")
+			b.WriteString(query(opts, rule) + "\n")
 		}
 		return b.Bytes(), nil
 	}
@@ -147,6 +147,7 @@ func (l *leaf) logsQL() string {
 	if l.testsPresenceOnly() {
 		return name + ":*"
 	}
+
 	switch l.op {
 	case rules.OpContains:
 		return name + ":" + logsQLPattern(regexp.QuoteMeta(l.text))
@@ -164,6 +165,7 @@ func (l *leaf) logsQL() string {
 		}
 		return name + ":in(" + strings.Join(mapSlice(l.texts, quoteLiteral), ", ") + ")"
 	}
+
 	number := name + ":" + logsQLPattern(numberPattern) + " "
 	if other := l.comparedField(); other != "" {
 		a, b := name, logsQLName(other)

@@ -34,23 +34,28 @@ func (d regexpDialect) translate(re string) (string, error) {
 	if !d.anchored {
 		return d.format(tree)
 	}
+
 	ways := []*syntax.Regexp{tree}
 	if tree.Op == syntax.OpAlternate {
 		ways = tree.Sub
 	}
 	var out []string
 	for _, way := range ways {
-		before, after := d.anyChar()+"*", d.anyChar()+"*"
+		before := d.anyChar() + "*"
+		after := d.anyChar() + "*"
 		list := []*syntax.Regexp{way}
 		if way.Op == syntax.OpConcat {
 			list = way.Sub
 		}
 		if list[0].Op == syntax.OpBeginText {
-			before, list = "", list[1:]
+			before = ""
+			list = list[1:]
 		}
 		if n := len(list); n > 0 && list[n-1].Op == syntax.OpEndText {
-			after, list = "", list[:n-1]
+			after = ""
+			list = list[:n-1]
 		}
+
 		text := ""
 		for _, sub := range list {
 			s, err := d.formatOperand(sub)
@@ -133,11 +138,13 @@ func (d regexpDialect) format(re *syntax.Regexp) (string, error) {
 		if err != nil {
 			return "", err
 		}
+
 		switch re.Sub[0].Op {
 		case syntax.OpCharClass, syntax.OpAnyChar, syntax.OpAnyCharNotNL, syntax.OpCapture:
 		default:
 			s = "(" + s + ")"
 		}
+
 		switch re.Op {
 		case syntax.OpStar:
 			return s + "*", nil
@@ -186,6 +193,7 @@ func (d regexpDialect) formatJSONClass(pairs []rune) string {
 			}
 		}
 	}
+
 	if len(ways) == 0 {
 		return d.formatClass(pairs)
 	}

@@ -36,45 +36,50 @@ const sigmaIDPrefix = "zlog/rules/"
 
 // writeSigma writes one YAML document per rule. The rules that a correlation refers to precede it, and each appears
 // once.
-func writeSigma(e *Options, ts []*exportedRule) ([]byte, error) {
+func writeSigma(opts *Options, exported []*exportedRule) ([]byte, error) {
 	var docs []*yaml.Node
-	done := map[string]bool{}
-	for _, t := range ts {
-		if t.kind == "signature" {
-			done[t.name()] = true
+	written := map[string]bool{}
+	for _, rule := range exported {
+		if rule.kind == "signature" {
+			written[rule.name()] = true
 		}
 	}
-	for _, t := range ts {
-		if !t.needsCount() && t.followedBy == nil {
-			docs = append(docs, sigmaDetection(t, true))
+
+	for _, rule := range exported {
+		if !rule.needsCount() && rule.followedBy == nil {
+			docs = append(docs, sigmaDetection(rule, true))
 			continue
 		}
+
 		var rules []string
-		for r := t; r != nil; r = r.followedBy {
+		for stage := rule; stage != nil; stage = stage.followedBy {
 			step := []string{}
-			for _, p := range r.parts {
-				b := fromSignature(p.sig)
-				name := b.name()
-				if p.extra || len(t.losses) > 0 {
-					b.id, b.when = t.id+"-"+strconv.Itoa(t.variant)+"-"+p.sig.ID, p.when
-					name = b.name()
+			for _, p := range stage.parts {
+				base := fromSignature(p.sig)
+				name := base.name()
+				if p.extra || len(rule.losses) > 0 {
+					base.id = rule.id + "-" + strconv.Itoa(rule.variant) + "-" + p.sig.ID
+					base.when = p.when
+					name = base.name()
 				}
-				if !done[name] {
-					done[name] = true
-					docs = append(docs, sigmaDetection(b, false))
+				if !written[name] {
+					written[name] = true
+					docs = append(docs, sigmaDetection(base, false))
 				}
 				step = append(step, name)
 			}
-			if t.followedBy != nil && len(step) > 1 { // a step with several signatures needs one combined rule
-				b := fromSignature(r.parts[0].sig)
-				b.id = fmt.Sprintf("%s-%d-step-%d", t.id, t.variant, len(rules)+1)
-				b.title, b.when = "A step of "+t.title, r.when
-				docs = append(docs[:len(docs)-len(step)], sigmaDetection(b, false))
-				step = []string{b.name()}
+
+			if rule.followedBy != nil && len(step) > 1 { // a step with several signatures needs one combined rule
+				base := fromSignature(stage.parts[0].sig)
+				base.id = fmt.Sprintf("%s-%d-step-%d", rule.id, rule.variant, len(rules)+1)
+				base.title = "A step of " + rule.title
+				base.when = stage.when
+				docs = append(docs[:len(docs)-len(step)], sigmaDetection(base, false))
+				step = []string{base.name()}
 			}
 			rules = append(rules, step...)
 		}
-		docs = append(docs, e.sigmaCorrelation(t, rules))
+		docs = append(docs, opts.sigmaCorrelation(rule, rules))
 	}
 	return encodeDocuments(docs...)
 }
@@ -82,7 +87,8 @@ func writeSigma(e *Options, ts []*exportedRule) ([]byte, error) {
 // uuidFromName returns a name-based UUID (RFC 9562, version 8).
 func uuidFromName(name string) string {
 	h := sha256.Sum256([]byte(name))
-	h[6], h[8] = h[6]&0x0f|0x80, h[8]&0x3f|0x80
+	h[6] = h[6]&0x0f | 0x80
+	h[8] = h[8]&0x3f | 0x80
 	return fmt.Sprintf("%x-%x-%x-%x-%x", h[:4], h[4:6], h[6:8], h[8:10], h[10:16])
 }
 
@@ -129,6 +135,7 @@ func sigmaDetection(t *exportedRule, full bool) *yaml.Node {
 	n := sigmaMetadata(t, true, full)
 	addPair(n, "logsource", yamlMap("product", yamlString("openziti"), "service", yamlString("controller"),
 		"definition", yamlString("Controller logs in JSON, with each key as a field and the raw line in message.")))
+
 	d := &sigmaSelections{node: yamlMap()}
 	condition := d.addCondition(t.when, true)
 	addPair(d.node, "condition", yamlString(condition))
@@ -149,6 +156,7 @@ func (o *Options) sigmaCorrelation(t *exportedRule, rules []string) *yaml.Node {
 		"group-by", yamlStrings(group),
 		"timespan", yamlString(sigmaTimespan(o, t)),
 	)
+
 	switch {
 	case t.followedBy != nil:
 		c.Content[1].SetString("temporal_ordered")
@@ -158,6 +166,7 @@ func (o *Options) sigmaCorrelation(t *exportedRule, rules []string) *yaml.Node {
 	default:
 		addPair(c, "condition", yamlMap("gte", yamlInt(t.minMatches)))
 	}
+
 	addPair(n, "correlation", c)
 	addSigmaTrailer(n, t)
 	return n
@@ -168,8 +177,8 @@ func yamlInt(i int) *yaml.Node {
 }
 
 // sigmaTimespan returns the time window of t as a number with a single unit, such as 90s.
-func sigmaTimespan(e *Options, t *exportedRule) string {
-	d := e.timeWindow(t).Duration
+func sigmaTimespan(opts *Options, t *exportedRule) string {
+	d := opts.timeWindow(t).Duration
 	if t.followedBy != nil {
 		d = t.followedBy.window
 	}
@@ -207,14 +216,15 @@ func (s *sigmaSelections) addCondition(c *condition, outer bool) string {
 	case c.join == joinNot:
 		return "not " + s.addCondition(c.operands[0], false)
 	}
+
 	var words []string
 	leaves := yamlMap()
 	lists := yamlList()
-	for _, x := range c.operands {
-		if x.leaf == nil {
+	for _, operand := range c.operands {
+		if operand.leaf == nil {
 			continue
 		}
-		k, v := sigmaLeaf(x.leaf)
+		k, v := sigmaLeaf(operand.leaf)
 		if c.join == joinAny {
 			lists.Content = append(lists.Content, yamlMap(k, v))
 		} else if !slices.ContainsFunc(leaves.Content, func(n *yaml.Node) bool { return n.Value == k }) {
@@ -223,6 +233,7 @@ func (s *sigmaSelections) addCondition(c *condition, outer bool) string {
 			words = append(words, s.add(yamlMap(k, v)))
 		}
 	}
+
 	switch len(lists.Content) {
 	case 0:
 	case 1:
@@ -233,11 +244,13 @@ func (s *sigmaSelections) addCondition(c *condition, outer bool) string {
 	if len(leaves.Content) > 0 {
 		words = append([]string{s.add(leaves)}, words...)
 	}
-	for _, x := range c.operands {
-		if x.leaf == nil {
-			words = append(words, s.addCondition(x, false))
+
+	for _, operand := range c.operands {
+		if operand.leaf == nil {
+			words = append(words, s.addCondition(operand, false))
 		}
 	}
+
 	text := strings.Join(words, map[joinKind]string{joinAll: " and ", joinAny: " or "}[c.join])
 	if outer || len(words) == 1 {
 		return text
@@ -251,6 +264,7 @@ func sigmaLeaf(l *leaf) (string, *yaml.Node) {
 	if l.field != wholeLine {
 		name = l.field
 	}
+
 	switch l.op {
 	case rules.OpContains:
 		return name + "|contains|cased", yamlString(escapeSigma(l.text))
@@ -275,6 +289,7 @@ func sigmaLeaf(l *leaf) (string, *yaml.Node) {
 	case rules.OpExists:
 		return name + "|exists", &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}
 	}
+
 	tag := "!!float"
 	if _, err := strconv.Atoi(l.text); err == nil {
 		tag = "!!int"
