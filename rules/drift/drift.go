@@ -16,7 +16,7 @@ type Report struct {
 	Modules  []string  `json:"modules"`
 	Texts    []Text    `json:"texts"`    // in rule order
 	Messages int       `json:"messages"` // distinct warnings and errors in the source, or those that are new
-	Unknown  []Unknown `json:"unknown"`  // those of them that no rule matches, in source order
+	Unknown  []Unknown `json:"unknown"`  // the messages that no rule matches, in source order
 }
 
 // A Text is text that a signature matches, and where it was found. Its Field is "texts" if it is one of the
@@ -45,23 +45,28 @@ const (
 // Check compares set with source. If previous is not nil, a text is gone only if previous has it, and a message is
 // unknown only if it was not already so in previous.
 func Check(set *rules.Set, source, previous *Tree, parse rules.ParseFunc) *Report {
-	r := &Report{Files: len(source.files), Modules: append([]string{}, source.modules...), Texts: listTexts(set)}
-	now := source.search(r.Texts)
+	report := &Report{Files: len(source.files), Modules: append([]string{}, source.modules...), Texts: listTexts(set)}
+	now := source.search(report.Texts)
 	for i, o := range now {
-		r.Texts[i].State, r.Texts[i].Places = o.state(), append([]Location{}, o.places...)
+		report.Texts[i].State = o.state()
+		report.Texts[i].Places = append([]Location{}, o.places...)
 	}
+
 	if previous == nil {
-		markGoneBySamples(set, r.Texts, source, parse)
+		markGoneBySamples(set, report.Texts, source, parse)
 	} else {
-		for i, before := range previous.search(r.Texts) {
-			t := &r.Texts[i]
+		for i, before := range previous.search(report.Texts) {
+			t := &report.Texts[i]
 			if before.state() != Outside && before.covered > now[i].covered && !t.mayBeCoincidence(set) {
-				t.State, t.Places, t.Previous = Gone, []Location{}, &before.places[0]
+				t.State = Gone
+				t.Places = []Location{}
+				t.Previous = &before.places[0]
 			}
 		}
 	}
-	r.Messages, r.Unknown = findUnknown(set, source, previous, parse)
-	return r
+
+	report.Messages, report.Unknown = findUnknown(set, source, previous, parse)
+	return report
 }
 
 // mayBeCoincidence reports whether a source can contain t without being its origin: t is very short, or it is a
@@ -81,6 +86,7 @@ func listTexts(set *rules.Set) []Text {
 	for _, l := range set.Literals() {
 		literals[l.Signature] = append(literals[l.Signature], l)
 	}
+
 	texts := []Text{}
 	for _, sig := range set.Signatures {
 		for _, l := range literals[sig.ID] {
@@ -99,7 +105,7 @@ func listTexts(set *rules.Set) []Text {
 // markGoneBySamples marks the missing texts that are known to come from source: the rule names one of its files, or has
 // a sample that one of them logged. Anything else may come from Go, a library or the operating system.
 func markGoneBySamples(set *rules.Set, texts []Text, source *Tree, parse rules.ParseFunc) {
-	var samples []Text // the messages of those samples
+	var samples []Text // the messages of the samples that source logged
 	var owners []*Text
 	for i := range texts {
 		t := &texts[i]
@@ -114,10 +120,12 @@ func markGoneBySamples(set *rules.Set, texts []Text, source *Tree, parse rules.P
 		}
 		for _, line := range sig.Samples.Get().Match {
 			if e := rules.ParseRecord(line, parse); containsInOrder(e.Msg, t.parts) && source.logsAs(e.File) {
-				samples, owners = append(samples, Text{parts: []string{e.Msg}}), append(owners, t)
+				samples = append(samples, Text{parts: []string{e.Msg}})
+				owners = append(owners, t)
 			}
 		}
 	}
+
 	// If the source can still log the sample, the text is a value in it, such as an error of the operating system.
 	for i, o := range source.search(samples) {
 		if o.covered == 0 {

@@ -20,7 +20,7 @@ const (
 type occurrence struct {
 	whole   bool // one string contains all of it
 	size    int  // letters and digits in the text
-	covered int  // those of them that the tree's strings account for
+	covered int  // the letters and digits that the tree's strings account for
 	places  []Location
 }
 
@@ -55,12 +55,14 @@ func (t *Tree) search(texts []Text) []occurrence {
 			inStrings = append(inStrings, l)
 		}
 	}
+
 	findWhole := func(literals []multimatch.Literal, in []sourceString) {
 		finder := multimatch.NewRecordFinder(literals)
 		for _, s := range in {
 			for _, h := range finder.Find(s.text, nil) {
 				if o := &out[h.Owner]; containsInOrder(s.text, texts[h.Owner].parts) {
-					o.whole, o.covered = true, o.size
+					o.whole = true
+					o.covered = o.size
 					o.addPlace(s.at)
 				}
 			}
@@ -68,6 +70,7 @@ func (t *Tree) search(texts []Text) []occurrence {
 	}
 	findWhole(inStrings, t.strings)
 	findWhole(inSymbols, t.symbols)
+
 	formats := newFormatIndex(t.strings)
 	for _, l := range inStrings {
 		if o := &out[l.Owner]; !o.whole {
@@ -113,6 +116,7 @@ func (x formatIndex) cover(text string, o *occurrence) {
 		}
 	}
 	slices.SortFunc(fits, func(a, b fit) int { return cmp.Or(b.size-a.size, a.owner-b.owner) })
+
 	rest := []byte(text)
 	for _, f := range fits {
 		for _, span := range f.spans {
@@ -139,7 +143,8 @@ func align(format, text string) (f fit) {
 		part = strings.TrimSpace(part)
 		if i, n := strings.Index(text[from:], part), countAlphanumeric(part); i >= 0 && n > 0 {
 			from += i + len(part)
-			f.spans, f.size = append(f.spans, [2]int{from - len(part), from}), f.size+n
+			f.spans = append(f.spans, [2]int{from - len(part), from})
+			f.size = f.size + n
 		}
 	}
 	return f

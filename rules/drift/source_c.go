@@ -33,11 +33,14 @@ var cTokenPattern = textutil.LazyRegexp(
 // PRIu64 as the end of a verb.
 func scanC(src string) []cToken {
 	var tokens []cToken
-	line, counted := 1, 0
+	line := 1
+	counted := 0
 	for _, span := range cTokenPattern().FindAllStringIndex(src, -1) {
 		line += strings.Count(src[counted:span[0]], "\n")
 		counted = span[0]
-		text, last := src[span[0]:span[1]], len(tokens)-1
+
+		text := src[span[0]:span[1]]
+		last := len(tokens) - 1
 		continues := last >= 0 && tokens[last].isString
 		isString := len(text) > 1 && text[0] == '"'
 		switch {
@@ -80,6 +83,7 @@ func (t *Tree) addC(files []cFile) {
 			f.findMacros(shared)
 		}
 	}
+
 	for _, f := range files {
 		own := map[string]cMacro{}
 		f.findMacros(own)
@@ -88,6 +92,7 @@ func (t *Tree) addC(files []cFile) {
 				t.strings = append(t.strings, f.newString(token.text, token.line))
 				continue
 			}
+
 			level, format, ok := parseLogCall(f.tokens[i:])
 			if !ok {
 				continue
@@ -96,6 +101,7 @@ func (t *Tree) addC(files []cFile) {
 			if !ok {
 				macro = shared[token.text]
 			}
+
 			s := f.newString(macro.prefix+format+macro.suffix, token.line)
 			if macro != (cMacro{}) {
 				t.strings = append(t.strings, s)
@@ -121,6 +127,7 @@ func (f cFile) findMacros(macros map[string]cMacro) {
 		if len(params) < 2 || !isLogMacro(body) {
 			continue
 		}
+
 		args, _ := splitArguments(body[2:])
 		for _, arg := range args {
 			at := slices.IndexFunc(arg, func(t cToken) bool { return !t.isString })
@@ -164,7 +171,8 @@ func splitArguments(tokens []cToken) (args [][]cToken, rest []cToken) {
 		case t.is(")"):
 			return append(args, tokens[start:i]), tokens[i+1:]
 		case t.is(",") && depth == 0:
-			args, start = append(args, tokens[start:i]), i+1
+			args = append(args, tokens[start:i])
+			start = i + 1
 		}
 	}
 	return nil, nil

@@ -39,6 +39,7 @@ func (t *Tree) addGo(module, name, src string) error {
 	r.values = map[string]string{}
 	f, err := parser.ParseFile(r.fset, name, src, parser.SkipObjectResolution)
 	t.symbols = append(t.symbols, sourceString{r.file, Location{name, 1}})
+
 	for _, decl := range f.Decls {
 		if d, ok := decl.(*ast.GenDecl); ok && d.Tok == token.IMPORT {
 			continue

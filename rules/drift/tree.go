@@ -77,11 +77,14 @@ func (t *Tree) addDir(dir string, warn func(error)) error {
 	} else if !info.IsDir() {
 		return fmt.Errorf("%s is not a directory", dir)
 	}
+
 	var cFiles []cFile
-	root, module := os.DirFS(dir), ""
+	root := os.DirFS(dir)
+	module := ""
 	if data, err := fs.ReadFile(root, "go.mod"); err == nil {
 		module = modulePath(string(data))
 	}
+
 	err := fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || name == "." {
 			return err
@@ -94,6 +97,7 @@ func (t *Tree) addDir(dir string, warn func(error)) error {
 		if lang == noLanguage || !entry.Type().IsRegular() || testFile().MatchString(base) {
 			return nil
 		}
+
 		data, err := fs.ReadFile(root, name)
 		if err != nil {
 			return err
@@ -119,6 +123,7 @@ func (t *Tree) addDir(dir string, warn func(error)) error {
 	if err != nil {
 		return fmt.Errorf("read %s: %w", dir, err)
 	}
+
 	t.addC(cFiles)
 	return nil
 }
@@ -185,7 +190,8 @@ var scriptVariable = textutil.LazyRegexp(`\{\{[^"]*?\}\}|\$\{[^}]*\}|\$\([^)]*\)
 // here-documents, so any line may be output.
 func (t *Tree) addScript(name, src string) {
 	for i, line := range strings.Split(src, "\n") {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
+		line = strings.TrimSpace(line)
+		if line != "" && line[0] != '#' {
 			line = strings.ReplaceAll(scriptVariable().ReplaceAllString(line, wildcard), `\"`, `"`)
 			t.strings = append(t.strings, sourceString{replaceVerbs(line, goVerb()), Location{name, i + 1}})
 		}

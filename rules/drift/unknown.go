@@ -24,14 +24,17 @@ type Unknown struct {
 func findUnknown(set *rules.Set, source, previous *Tree, parse rules.ParseFunc) (count int, unknown []Unknown) {
 	matcher := set.Matcher()
 	isKnown := func(m message) bool { return len(matcher.Match(rules.ParseRecord(m.logLine(), parse))) > 0 }
+
 	before := map[string][]message{}
 	if previous != nil {
 		for _, m := range previous.messages {
 			before[m.text] = append(before[m.text], m)
 		}
 	}
+
 	unknown = []Unknown{}
-	counted, index := map[string]bool{}, map[string]int{}
+	counted := map[string]bool{}
+	index := map[string]int{}
 	for _, m := range source.messages {
 		if countAlphanumeric(m.text) < minMessage {
 			continue
@@ -44,6 +47,7 @@ func findUnknown(set *rules.Set, source, previous *Tree, parse rules.ParseFunc) 
 		if !listed {
 			continue
 		}
+
 		if _, ok := index[m.text]; !ok {
 			index[m.text] = len(unknown)
 			text := strings.ReplaceAll(strings.TrimSpace(m.text), wildcard, "%s")
