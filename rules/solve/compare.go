@@ -19,22 +19,23 @@ type comparison struct {
 }
 
 // parseComparison parses a where condition and resolves its references.
-func (s *solver) parseComparison(want string, m *event.Match, a *Solution) comparison {
+func (s *solver) parseComparison(want string, m *event.Match, solution *Solution) comparison {
 	n := 0
 	for n < len(want) && strings.IndexByte("!<>=~", want[n]) >= 0 {
 		n++
 	}
-	x := comparison{op: want[:n], want: strings.TrimSpace(want[n:])}
-	if ref, ok := strings.CutPrefix(x.want, "$"); ok {
-		x.want = s.resolve(ref, m, a)
-	} else if strings.Contains(x.want, "{") {
-		x.want = fill.Substitute(x.want, func(name string) string { return s.resolve(name, m, a) })
+	c := comparison{op: want[:n], want: strings.TrimSpace(want[n:])}
+
+	if ref, ok := strings.CutPrefix(c.want, "$"); ok {
+		c.want = s.resolve(ref, m, solution)
+	} else if strings.Contains(c.want, "{") {
+		c.want = fill.Substitute(c.want, func(name string) string { return s.resolve(name, m, solution) })
 	} else {
-		x.list = true
-		return x
+		c.list = true
+		return c
 	}
-	x.perMatch = strings.Contains(want, "self") || strings.Contains(want, "node")
-	return x
+	c.perMatch = strings.Contains(want, "self") || strings.Contains(want, "node")
+	return c
 }
 
 // holds reports whether a captured value satisfies the comparison.
@@ -49,6 +50,7 @@ func (c *comparison) holds(got string) bool {
 	case "!~":
 		return !strings.Contains(got, c.want)
 	}
+
 	var order int
 	switch {
 	case got == c.want: // as are the versions at all the starts of a crash loop
@@ -57,6 +59,7 @@ func (c *comparison) holds(got string) bool {
 	default:
 		order = cmp.Compare(parseNumber(got), parseNumber(c.want))
 	}
+
 	switch c.op {
 	case ">":
 		return order > 0

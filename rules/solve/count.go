@@ -10,16 +10,16 @@ import (
 // that name.
 func (l *Logs) CountLines(name string, a *Solution, during []diagnosis.Occurrence) (lines int) {
 	for i := range a.Variant.Steps {
-		st := &a.Variant.Steps[i]
-		if st.As != name {
+		step := &a.Variant.Steps[i]
+		if step.As != name {
 			continue
 		}
-		ids := st.See
+		ids := step.See
 		if len(ids) == 0 {
-			ids = st.Maybe
+			ids = step.Maybe
 		}
 		seen := map[event.Position]bool{} // a line may match several of the step's signatures
-		for _, m := range newSolver(l).candidates(st, ids, a) {
+		for _, m := range newSolver(l).candidates(step, ids, a) {
 			if !seen[m.Position()] && (len(during) == 0 || len(diagnosis.Overlapping(during, m.At, m.LastAt)) > 0) {
 				seen[m.Position()] = true
 				lines += m.Count

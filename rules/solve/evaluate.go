@@ -35,19 +35,20 @@ func (l *Logs) Evaluate() []Evaluation {
 func (l *Logs) EvaluateRule(dg *rules.Diagnosis) Evaluation { return newSolver(l).evaluate(dg) }
 
 func (s *solver) evaluate(dg *rules.Diagnosis) Evaluation {
-	var sols []*Solution
+	var solutions []*Solution
 	missing := map[string]bool{}
 	for i := range dg.When {
 		got, why := s.solve(&dg.When[i])
-		sols = append(sols, got...)
+		solutions = append(solutions, got...)
 		if len(got) == 0 {
 			for _, w := range why {
 				missing[w] = true
 			}
 		}
 	}
-	if len(sols) == 0 {
+
+	if len(solutions) == 0 {
 		return Evaluation{Rule: dg, Missing: textutil.SortedKeys(missing)}
 	}
-	return Evaluation{Rule: dg, Subjects: s.groupBySubject(dg, sols)}
+	return Evaluation{Rule: dg, Subjects: s.groupBySubject(dg, solutions)}
 }

@@ -85,6 +85,7 @@ func (l *Logs) Times(ids, same []string) map[string][]time.Time {
 	if known := l.times[key]; known != nil {
 		return known
 	}
+
 	out := map[string][]time.Time{}
 	l.times[key] = out
 	for _, id := range ids {
@@ -103,6 +104,7 @@ func (l *Logs) Times(ids, same []string) map[string][]time.Time {
 			}
 		}
 	}
+
 	for _, list := range out {
 		slices.SortFunc(list, time.Time.Compare)
 	}
@@ -123,8 +125,8 @@ func (l *Logs) Span(node string) (from, to time.Time) {
 	if l.spans == nil {
 		l.spans = l.findLogSpans()
 	}
-	of := l.spans[node]
-	return of[0], of[1]
+	span := l.spans[node]
+	return span[0], span[1]
 }
 
 func (l *Logs) findLogSpans() map[string][2]time.Time {
@@ -133,21 +135,22 @@ func (l *Logs) findLogSpans() map[string][2]time.Time {
 		if m.At.IsZero() {
 			continue
 		}
-		of := all[m.Node]
-		if of[0].IsZero() || m.At.Before(of[0]) {
-			of[0] = m.At
+		span := all[m.Node]
+		if span[0].IsZero() || m.At.Before(span[0]) {
+			span[0] = m.At
 		}
-		if m.LastAt.After(of[1]) {
-			of[1] = m.LastAt
+		if m.LastAt.After(span[1]) {
+			span[1] = m.LastAt
 		}
-		all[m.Node] = of
+		all[m.Node] = span
 	}
+
 	if l.End == nil {
 		return all
 	}
-	for node, of := range all { // the log may continue after its last match
-		if end := l.End(node); end.After(of[1]) {
-			all[node] = [2]time.Time{of[0], end}
+	for node, span := range all { // the log may continue after its last match
+		if end := l.End(node); end.After(span[1]) {
+			all[node] = [2]time.Time{span[0], end}
 		}
 	}
 	return all

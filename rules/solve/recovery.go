@@ -19,23 +19,23 @@ type PriorFinding struct {
 
 // FindRecoveryEvidence returns the lines that show that an earlier finding is resolved, in order. A condition that
 // refers to the earlier log, such as the same peer, holds if the earlier report mentions the value.
-func FindRecoveryEvidence(set *rules.Set, c *Input, e PriorFinding) (lines []*event.Match) {
-	sv := newSolver(NewLogs(set, *c))
-	steps := recoverySteps(set, e.ID)
+func FindRecoveryEvidence(set *rules.Set, in *Input, finding PriorFinding) (lines []*event.Match) {
+	sv := newSolver(NewLogs(set, *in))
+	steps := recoverySteps(set, finding.ID)
 	for i := range steps {
-		st := steps[i]
-		of := rules.Terms{}
-		st.Where = slices.DeleteFunc(slices.Clone(st.Where), func(t rules.Term) bool {
+		step := steps[i]
+		referenceTerms := rules.Terms{}
+		step.Where = slices.DeleteFunc(slices.Clone(step.Where), func(t rules.Term) bool {
 			hasReference := strings.ContainsAny(t.Value, "${")
 			if hasReference {
-				of = append(of, t)
+				referenceTerms = append(referenceTerms, t)
 			}
 			return hasReference
 		})
-		for _, m := range sv.candidates(&st, st.See, &Solution{}) {
-			followsFinding := m.At.After(e.Since) && (st.At == "" || slices.Contains(e.Nodes, m.Node))
-			isUnmentioned := func(t rules.Term) bool { return !e.Mentions(m.Capture(t.Name)) }
-			if followsFinding && !slices.ContainsFunc(of, isUnmentioned) {
+		for _, m := range sv.candidates(&step, step.See, &Solution{}) {
+			followsFinding := m.At.After(finding.Since) && (step.At == "" || slices.Contains(finding.Nodes, m.Node))
+			isUnmentioned := func(t rules.Term) bool { return !finding.Mentions(m.Capture(t.Name)) }
+			if followsFinding && !slices.ContainsFunc(referenceTerms, isUnmentioned) {
 				lines = append(lines, m)
 			}
 		}

@@ -19,16 +19,16 @@ type stepOnNode struct {
 
 // runsOf returns the runs that satisfy a step with thresholds. If they depend only on the node, every choice for the
 // earlier steps has the same runs. Only the first then gets all of a long one, or the cost would be quadratic.
-func (s *solver) runsOf(st *rules.Step, a *Solution) [][]*event.Match {
-	from, to := s.window(st, a)
-	if conditions := len(st.NotAt) + len(st.Bind) + len(st.Where); conditions > 0 || !cmp.Or(from, to).IsZero() {
-		return s.runsMeetingThresholds(st, a)
+func (s *solver) runsOf(step *rules.Step, a *Solution) [][]*event.Match {
+	from, to := s.window(step, a)
+	if conditions := len(step.NotAt) + len(step.Bind) + len(step.Where); conditions > 0 || !cmp.Or(from, to).IsZero() {
+		return s.runsMeetingThresholds(step, a)
 	}
-	key := stepOnNode{st, a.node(st.At)}
+	key := stepOnNode{step, a.node(step.At)}
 	if runs, known := s.runs[key]; known {
 		return runs
 	}
-	runs := s.runsMeetingThresholds(st, a)
+	runs := s.runsMeetingThresholds(step, a)
 	s.runs[key] = slices.Clone(runs)
 	for i, run := range runs {
 		if len(run) > maxRepeatedRun {
@@ -38,92 +38,99 @@ func (s *solver) runsOf(st *rules.Step, a *Solution) [][]*event.Match {
 	return runs
 }
 
-// runsMeetingThresholds returns the runs of matches with at least st.Times lines from at least st.Nodes nodes within
-// the duration st.In. Matches are counted separately for each node, if st.At is set, and for each value that st binds.
-func (s *solver) runsMeetingThresholds(st *rules.Step, a *Solution) [][]*event.Match {
-	all := s.candidates(st, st.See, a)
+// runsMeetingThresholds returns the runs of matches with at least step.Times lines from at least step.Nodes nodes
+// within the duration step.In. Matches are counted separately for each node, if step.At is set, and for each value that
+// the step binds.
+func (s *solver) runsMeetingThresholds(step *rules.Step, a *Solution) [][]*event.Match {
+	all := s.candidates(step, step.See, a)
 	groups := map[string][]*event.Match{}
 	var order []string
 	for _, m := range all {
-		k := ""
-		if st.At != "" {
-			k = m.Node
+		key := ""
+		if step.At != "" {
+			key = m.Node
 		}
-		for _, t := range st.Bind {
-			k += "\x00" + m.Capture(t.Name)
+		for _, t := range step.Bind {
+			key += "\x00" + m.Capture(t.Name)
 		}
-		if groups[k] == nil {
-			order = append(order, k)
+		if groups[key] == nil {
+			order = append(order, key)
 		}
-		groups[k] = append(groups[k], m)
+		groups[key] = append(groups[key], m)
 	}
+
 	var out [][]*event.Match
-	for _, k := range order {
-		out = append(out, denseRuns(groups[k], st)...)
+	for _, key := range order {
+		out = append(out, denseRuns(groups[key], step)...)
 	}
 	return out
 }
 
-// denseRuns returns the maximal runs in which every match lies in a window of length st.In with enough matches and
-// nodes. If st.In is zero, it uses splitAtPauses. The matches must be in time order.
-func denseRuns(ms []*event.Match, st *rules.Step) [][]*event.Match {
-	if st.In.Duration == 0 {
-		return splitAtPauses(ms, st)
+// denseRuns returns the maximal runs in which every match lies in a window of length step.In with enough matches and
+// nodes. If step.In is zero, it uses splitAtPauses. The matches must be in time order.
+func denseRuns(matches []*event.Match, step *rules.Step) [][]*event.Match {
+	if step.In.Duration == 0 {
+		return splitAtPauses(matches, step)
 	}
 	var out [][]*event.Match
-	// count and nodes are the totals for ms[i:end].
+
+	// count and nodes are the totals for matches[i:end].
 	count := 0
 	nodes := map[string]int{}
 	end := 0
 	begin, until := 0, 0 // bounds of the current run
-	for i, first := range ms {
-		for end < len(ms) && ms[end].At.Sub(first.At) <= st.In.Duration {
-			count += ms[end].CountWithin(st.In.Duration)
-			nodes[ms[end].Node]++
+
+	for i, first := range matches {
+		for end < len(matches) && matches[end].At.Sub(first.At) <= step.In.Duration {
+			count += matches[end].CountWithin(step.In.Duration)
+			nodes[matches[end].Node]++
 			end++
 		}
-		if count >= st.Times && len(nodes) >= st.Nodes {
+		if count >= step.Times && len(nodes) >= step.Nodes {
 			if i >= until {
 				if until > begin {
-					out = append(out, ms[begin:until])
+					out = append(out, matches[begin:until])
 				}
 				begin = i
 			}
 			until = end
 		}
-		count -= first.CountWithin(st.In.Duration)
+
+		count -= first.CountWithin(step.In.Duration)
 		nodes[first.Node]--
 		if nodes[first.Node] == 0 {
 			delete(nodes, first.Node)
 		}
 	}
+
 	if until > begin {
-		out = append(out, ms[begin:until])
+		out = append(out, matches[begin:until])
 	}
 	return out
 }
 
-// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least st.Times lines from at
-// least st.Nodes nodes.
-func splitAtPauses(ms []*event.Match, st *rules.Step) [][]*event.Match {
+// splitAtPauses splits the matches at long pauses. It returns nil unless they total at least step.Times lines from at
+// least step.Nodes nodes.
+func splitAtPauses(matches []*event.Match, step *rules.Step) [][]*event.Match {
 	count := 0
 	nodes := map[string]bool{}
 	var out [][]*event.Match
 	begin := 0
 	var last time.Time
-	for i, m := range ms {
+	for i, m := range matches {
 		count += m.Count
 		nodes[m.Node] = true
 		if i > begin && m.At.Sub(last) > event.Unrelated {
-			out = append(out, ms[begin:i])
+			out = append(out, matches[begin:i])
 			begin = i
 		}
 		if m.LastAt.After(last) {
 			last = m.LastAt
 		}
 	}
-	if count < st.Times || len(nodes) < st.Nodes || len(ms) == 0 {
+
+	if count < step.Times || len(nodes) < step.Nodes || len(matches) == 0 {
 		return nil
 	}
-	return append(out, ms[begin:])
+	return append(out, matches[begin:])
 }

@@ -63,20 +63,20 @@ func (s *Solution) Nodes() []string {
 
 // extend binds matches to a step. Most choices fail at the next step, so the search extends a single solution,
 // backtracks with restore, and clones only complete solutions.
-func (s *Solution) extend(st *rules.Step, ms ...*event.Match) *Solution {
+func (s *Solution) extend(step *rules.Step, ms ...*event.Match) *Solution {
 	if len(ms) > 0 {
 		s.Evidence = append(s.Evidence, ms...)
-		if len(st.See) > 0 {
+		if len(step.See) > 0 {
 			s.Required = append(s.Required, ms...)
 		}
 		m := ms[0]
-		if st.At != "" {
-			s.nodes = s.nodes.with(st.At, m.Node)
+		if step.At != "" {
+			s.nodes = s.nodes.with(step.At, m.Node)
 		}
-		if st.As != "" {
-			s.named = s.named.with(st.As, m)
+		if step.As != "" {
+			s.named = s.named.with(step.As, m)
 		}
-		for _, t := range st.Bind {
+		for _, t := range step.Bind {
 			s.vars = s.vars.with(t.Value, m.Capture(t.Name))
 		}
 	}

@@ -72,27 +72,30 @@ func (s *solver) resetBudget() {
 // exhausted reports whether the search has used up its budget.
 func (s *solver) exhausted() bool { return s.tries < 0 || s.checks < 0 }
 
-// search extends a, which satisfies the steps before step i, in every possible way, and adds the complete solutions
-// to s.found.
-func (s *solver) search(i int, a *Solution) {
+// search extends partial, which satisfies the steps before step i, in every possible way, and adds the complete
+// solutions to s.found.
+func (s *solver) search(i int, partial *Solution) {
 	if s.tracing {
-		s.recordProgress(i, a)
+		s.recordProgress(i, partial)
 	}
+
 	if len(s.found) >= s.shareLimit || s.exhausted() {
 		return
 	}
 	if i == len(s.variant.Steps) {
-		s.found = append(s.found, a.clone())
+		s.found = append(s.found, partial.clone())
 		return
 	}
-	st := &s.variant.Steps[i]
-	saved := a.checkpoint()
+
+	step := &s.variant.Steps[i]
+	saved := partial.checkpoint()
 	var alike []*event.Match // interchangeable matches, which form a single solution
-	last := i > 0 && i == len(s.variant.Steps)-1
-	together := last && !bindsNewName(st, a)
+	isLast := i > 0 && i == len(s.variant.Steps)-1
+	together := isLast && !bindsNewName(step, partial)
+
 	try := func(m *event.Match) bool {
 		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
-		overflow := last && len(s.found) >= s.shareLimit-1 && len(st.Bind) == 0
+		overflow := isLast && len(s.found) >= s.shareLimit-1 && len(step.Bind) == 0
 		keepsOneNode := overflow && !together
 		if keepsOneNode && len(alike) > 0 && m.Node != alike[0].Node {
 			return true
@@ -102,56 +105,59 @@ func (s *solver) search(i int, a *Solution) {
 			alike = append(alike[:min(len(alike), max(1, s.shareLimit-len(s.found)-1))], m)
 			return len(alike) < s.shareLimit-len(s.found) || s.checks > maxChecks/2
 		}
+
 		if i == 0 {
-			s.limitSolutionsPerMatch(s.countMatches(st))
+			s.limitSolutionsPerMatch(s.countMatches(step))
 		}
 		s.tries--
 		if s.exhausted() || len(s.found) >= s.shareLimit {
 			return false
 		}
-		s.search(i+1, a.extend(st, m))
-		a.restore(saved)
+		s.search(i+1, partial.extend(step, m))
+		partial.restore(saved)
 		return true
 	}
+
 	switch {
-	case len(st.Absent) > 0:
-		s.searchAbsent(i, st, a)
-	case len(st.Maybe) > 0:
+	case len(step.Absent) > 0:
+		s.searchAbsent(i, step, partial)
+	case len(step.Maybe) > 0:
 		const kept = 3 // and the last
 		var sample []*event.Match
-		s.eachCandidate(st, st.Maybe, a, func(m *event.Match) bool {
+		s.eachCandidate(step, step.Maybe, partial, func(m *event.Match) bool {
 			sample = append(sample[:min(len(sample), kept)], m)
 			return true
 		})
-		s.search(i+1, a.extend(&rules.Step{As: st.As}, sample...))
-		a.restore(saved)
-	case st.Times > 1 || st.Nodes > 1:
-		groups := s.runsOf(st, a)
-		for _, ms := range groups {
+		s.search(i+1, partial.extend(&rules.Step{As: step.As}, sample...))
+		partial.restore(saved)
+	case step.Times > 1 || step.Nodes > 1:
+		runs := s.runsOf(step, partial)
+		for _, run := range runs {
 			if i == 0 {
-				s.limitSolutionsPerMatch(len(groups))
+				s.limitSolutionsPerMatch(len(runs))
 			}
 			s.tries--
 			if s.exhausted() {
 				return
 			}
-			s.search(i+1, a.extend(st, ms...))
-			a.restore(saved)
+			s.search(i+1, partial.extend(step, run...))
+			partial.restore(saved)
 		}
 	default:
-		s.eachCandidate(st, st.See, a, try)
+		s.eachCandidate(step, step.See, partial, try)
 	}
+
 	if len(alike) > 0 {
-		s.found = append(s.found, a.extend(st, alike...).clone())
-		a.restore(saved)
+		s.found = append(s.found, partial.extend(step, alike...).clone())
+		partial.restore(saved)
 	}
 }
 
-// bindsNewName reports whether st binds a name that would distinguish its matches in the solution a.
-func bindsNewName(st *rules.Step, a *Solution) bool {
-	_, bound := a.nodes.get(st.At)
-	bindsNode := st.At != "" && !bound
-	return st.As != "" || len(st.Bind) > 0 || bindsNode
+// bindsNewName reports whether step binds a name that would distinguish its matches in the solution a.
+func bindsNewName(step *rules.Step, a *Solution) bool {
+	_, bound := a.nodes.get(step.At)
+	bindsNode := step.At != "" && !bound
+	return step.As != "" || len(step.Bind) > 0 || bindsNode
 }
 
 // limitSolutionsPerMatch limits how many solutions may start from the next match of a variant's first step, which has n
@@ -161,28 +167,28 @@ func (s *solver) limitSolutionsPerMatch(n int) {
 }
 
 // countMatches returns the number of matches of the step's signatures.
-func (s *solver) countMatches(st *rules.Step) int {
+func (s *solver) countMatches(step *rules.Step) int {
 	n := 0
-	for _, id := range st.See {
+	for _, id := range step.See {
 		n += len(s.byID[id])
 	}
 	return n
 }
 
-// searchAbsent continues the search if no match violates the absent step st and the logs are complete enough to show
-// that.
-func (s *solver) searchAbsent(i int, st *rules.Step, a *Solution) {
+// searchAbsent continues the search if no match violates the absent step and the logs are complete enough to show that.
+func (s *solver) searchAbsent(i int, step *rules.Step, a *Solution) {
 	some := false
-	s.eachCandidate(st, st.Absent, a, func(*event.Match) bool {
+	s.eachCandidate(step, step.Absent, a, func(*event.Match) bool {
 		some = true
 		return false
 	})
 	if some {
 		return
 	}
-	from, to := s.window(st, a)
+
+	from, to := s.window(step, a)
 	if s.Missing != nil {
-		if why := s.Missing(a.node(st.At), from, to); why != "" {
+		if why := s.Missing(a.node(step.At), from, to); why != "" {
 			s.missing = append(s.missing, why)
 			return
 		}
@@ -191,26 +197,26 @@ func (s *solver) searchAbsent(i int, st *rules.Step, a *Solution) {
 }
 
 // window returns the period that a step applies to. A zero time means no bound.
-func (s *solver) window(st *rules.Step, a *Solution) (from, to time.Time) {
-	if of, has := a.named.get(st.Within.Of); has {
-		from, to = of.At.Add(st.Within.From.Duration), of.At.Add(st.Within.To.Duration)
+func (s *solver) window(step *rules.Step, a *Solution) (from, to time.Time) {
+	if of, has := a.named.get(step.Within.Of); has {
+		from, to = of.At.Add(step.Within.From.Duration), of.At.Add(step.Within.To.Duration)
 	}
-	if m, has := a.named.get(st.During); has {
+	if m, has := a.named.get(step.During); has {
 		from, to = m.At.Add(-event.Nearby), m.LastAt.Add(event.Nearby)
 	}
-	if m, has := a.named.get(st.After); has && m.At.After(from) {
+	if m, has := a.named.get(step.After); has && m.At.After(from) {
 		from = m.At
 	}
-	if m, has := a.named.get(st.Before); has && (to.IsZero() || m.At.Before(to)) {
+	if m, has := a.named.get(step.Before); has && (to.IsZero() || m.At.Before(to)) {
 		to = m.At
 	}
 	return from, to
 }
 
 // candidates returns the matches of the given signatures that satisfy a step, in time order.
-func (s *solver) candidates(st *rules.Step, ids []string, a *Solution) []*event.Match {
+func (s *solver) candidates(step *rules.Step, ids []string, a *Solution) []*event.Match {
 	var out []*event.Match
-	s.eachCandidate(st, ids, a, func(m *event.Match) bool {
+	s.eachCandidate(step, ids, a, func(m *event.Match) bool {
 		out = append(out, m)
 		return true
 	})
@@ -218,13 +224,14 @@ func (s *solver) candidates(st *rules.Step, ids []string, a *Solution) []*event.
 }
 
 // eachCandidate calls yield for each candidate, in time order, until yield returns false.
-func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield func(*event.Match) bool) {
-	from, to := s.window(st, a)
-	before, _ := a.named.get(st.Within.Of)
-	if st.Within.From.Duration <= 0 {
+func (s *solver) eachCandidate(step *rules.Step, ids []string, a *Solution, yield func(*event.Match) bool) {
+	from, to := s.window(step, a)
+	before, _ := a.named.get(step.Within.Of)
+	if step.Within.From.Duration <= 0 {
 		before = nil
 	}
-	cost := 1 + len(st.NotAt) + len(st.Bind) + len(st.Where)
+
+	cost := 1 + len(step.NotAt) + len(step.Bind) + len(step.Where)
 	var where []comparison
 	for _, m := range s.timelineOf(ids).from(from) {
 		s.checks -= cost
@@ -232,10 +239,10 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield 
 			return
 		}
 		ended := !from.IsZero() && m.LastAt.Before(from)
-		if ended || !st.Admits(m) || !s.satisfies(st, m, a, &where) {
+		if ended || !step.Admits(m) || !s.satisfies(step, m, a, &where) {
 			continue
 		}
-		// a run that began earlier is not a recurrence
+		// A run that began earlier is not a recurrence.
 		if before != nil && m.Signature == before.Signature && m.At.Before(from) {
 			continue
 		}
@@ -245,34 +252,36 @@ func (s *solver) eachCandidate(st *rules.Step, ids []string, a *Solution, yield 
 	}
 }
 
-// satisfies reports whether m meets the conditions of st other than time. where caches the parsed comparisons between
+// satisfies reports whether m meets the conditions of step other than time. where caches the parsed comparisons between
 // calls.
-func (s *solver) satisfies(st *rules.Step, m *event.Match, a *Solution, where *[]comparison) bool {
-	if st.At != "" {
-		if n, bound := a.nodes.get(st.At); bound && n != m.Node {
+func (s *solver) satisfies(step *rules.Step, m *event.Match, a *Solution, where *[]comparison) bool {
+	if step.At != "" {
+		if n, bound := a.nodes.get(step.At); bound && n != m.Node {
 			return false
 		}
 	}
-	for _, v := range st.NotAt {
+	for _, v := range step.NotAt {
 		if n, bound := a.nodes.get(v); bound && n == m.Node {
 			return false
 		}
 	}
-	for _, t := range st.Bind {
+
+	for _, t := range step.Bind {
 		v, bound := a.vars.get(t.Value)
 		if got := m.Capture(t.Name); got == "" || bound && v != got {
 			return false
 		}
 	}
-	for i, t := range st.Where {
+
+	for i, t := range step.Where {
 		if i == len(*where) {
 			*where = append(*where, s.parseComparison(t.Value, m, a))
 		}
-		x := &(*where)[i]
-		if x.perMatch {
-			*x = s.parseComparison(t.Value, m, a)
+		c := &(*where)[i]
+		if c.perMatch {
+			*c = s.parseComparison(t.Value, m, a)
 		}
-		if !x.holds(m.Capture(t.Name)) {
+		if !c.holds(m.Capture(t.Name)) {
 			return false
 		}
 	}

@@ -19,27 +19,29 @@ type Subject struct {
 }
 
 // groupBySubject groups the solutions of a diagnosis by subject.
-func (s *solver) groupBySubject(dg *rules.Diagnosis, sols []*Solution) []*Subject {
+func (s *solver) groupBySubject(dg *rules.Diagnosis, solutions []*Solution) []*Subject {
 	s.resetBudget()
 	known := map[string]*Subject{}
 	var out []*Subject
-	for _, a := range sols {
-		steps, key := s.recoveryStepsFor(dg, a)
-		p := known[key]
-		if p == nil {
-			p = &Subject{}
-			known[key] = p
-			out = append(out, p)
-			for _, st := range steps {
-				p.Recoveries = append(p.Recoveries, s.candidates(st, st.See, a)...)
+	for _, solution := range solutions {
+		steps, key := s.recoveryStepsFor(dg, solution)
+		subject := known[key]
+		if subject == nil {
+			subject = &Subject{}
+			known[key] = subject
+			out = append(out, subject)
+			for _, step := range steps {
+				subject.Recoveries = append(subject.Recoveries, s.candidates(step, step.See, solution)...)
 			}
-			p.Recoveries = slices.DeleteFunc(p.Recoveries, func(m *event.Match) bool { return m.InShutdown })
-			slices.SortStableFunc(p.Recoveries, func(a, b *event.Match) int { return a.At.Compare(b.At) })
+			inShutdown := func(m *event.Match) bool { return m.InShutdown }
+			subject.Recoveries = slices.DeleteFunc(subject.Recoveries, inShutdown)
+			slices.SortStableFunc(subject.Recoveries, func(a, b *event.Match) int { return a.At.Compare(b.At) })
 		}
-		p.Solutions = append(p.Solutions, a)
+		subject.Solutions = append(subject.Solutions, solution)
 	}
-	for _, p := range out {
-		s.setRecoveryObservable(dg, p)
+
+	for _, subject := range out {
+		s.setRecoveryObservable(dg, subject)
 	}
 	return out
 }
@@ -50,21 +52,21 @@ func (s *solver) recoveryStepsFor(dg *rules.Diagnosis, a *Solution) ([]*rules.St
 	var steps []*rules.Step
 	var key strings.Builder
 	for i := range dg.ResolvedBy {
-		st := &dg.ResolvedBy[i]
-		node, bound := a.nodes.get(st.At)
-		if st.At != "" && !bound ||
-			slices.ContainsFunc(st.Where, func(t rules.Term) bool { return !s.bindsAllReferences(t.Value, a) }) {
+		step := &dg.ResolvedBy[i]
+		node, bound := a.nodes.get(step.At)
+		if step.At != "" && !bound ||
+			slices.ContainsFunc(step.Where, func(t rules.Term) bool { return !s.bindsAllReferences(t.Value, a) }) {
 			key.WriteString("\x00-")
 			continue // the step refers to a node or value that this variant does not bind
 		}
-		steps = append(steps, st)
+		steps = append(steps, step)
 		key.WriteString("\x00" + node)
-		for _, t := range st.Where {
+		for _, t := range step.Where {
 			for _, ref := range rules.ReferencedNames(t.Value) {
 				key.WriteString("\x01" + s.resolve(ref, nil, a))
 			}
 		}
-		for _, v := range st.NotAt {
+		for _, v := range step.NotAt {
 			key.WriteString("\x01" + a.node(v))
 		}
 	}
@@ -83,28 +85,30 @@ func (s *solver) bindsAllReferences(want string, a *Solution) bool {
 
 // setRecoveryObservable determines whether the logs would show the subject's recovery: they contain such lines at other
 // times, and have no gaps after the failure.
-func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, p *Subject) {
+func (s *solver) setRecoveryObservable(dg *rules.Diagnosis, subject *Subject) {
 	var last time.Time
-	for _, a := range p.Solutions {
-		if _, to := a.Span(); to.After(last) {
+	for _, solution := range subject.Solutions {
+		if _, to := solution.Span(); to.After(last) {
 			last = to
 		}
 	}
-	steps, _ := s.recoveryStepsFor(dg, p.Solutions[0])
+
+	steps, _ := s.recoveryStepsFor(dg, subject.Solutions[0])
 	node := ""
 	if len(steps) > 0 {
-		node = p.Solutions[0].node(steps[0].At)
+		node = subject.Solutions[0].node(steps[0].At)
 	}
 	if s.End != nil {
-		p.End = s.End(node)
+		subject.End = s.End(node)
 	}
-	wrote := slices.ContainsFunc(steps, func(st *rules.Step) bool {
-		return slices.ContainsFunc(st.See, func(id string) bool {
+
+	wrote := slices.ContainsFunc(steps, func(step *rules.Step) bool {
+		return slices.ContainsFunc(step.See, func(id string) bool {
 			return slices.ContainsFunc(s.byID[id], func(m *event.Match) bool { return node == "" || m.Node == node })
 		})
 	})
 	wouldBeFound := (wrote || dg.NeedsRepair) && !s.exhausted()
-	p.Observable = wouldBeFound && (s.Missing == nil || s.Missing(node, last, p.End) == "")
+	subject.Observable = wouldBeFound && (s.Missing == nil || s.Missing(node, last, subject.End) == "")
 }
 
 // Span returns the start and end of a solution's lines, or zero times if none has a timestamp.

@@ -76,34 +76,36 @@ func Explain(set *rules.Set, c *Input, id string) *Trace {
 func (s *solver) traceVariant(v *rules.Variant, number int) VariantTrace {
 	s.deepest = nil
 	s.deepestStep = -1
-	sols, _ := s.solve(v)
-	gaveUp := len(sols) == 0 && s.exhausted()
+	solutions, _ := s.solve(v)
+	gaveUp := len(solutions) == 0 && s.exhausted()
 	s.resetBudget()
-	w := VariantTrace{Variant: v, Number: number, Holds: len(sols) > 0}
-	var a *Solution
-	if w.Holds {
-		a = sols[0]
-		a.marks = append(a.marks[:len(v.Steps):len(v.Steps)], len(a.Evidence))
+
+	trace := VariantTrace{Variant: v, Number: number, Holds: len(solutions) > 0}
+	var solution *Solution
+	if trace.Holds {
+		solution = solutions[0]
+		solution.marks = append(solution.marks[:len(v.Steps):len(v.Steps)], len(solution.Evidence))
 	} else {
-		a = s.closestPartial(&v.Steps[s.deepestStep])
+		solution = s.closestPartial(&v.Steps[s.deepestStep])
 	}
+
 	for i := range v.Steps {
-		st := &v.Steps[i]
-		r := StepTrace{Step: st, State: StepMet}
+		step := &v.Steps[i]
+		result := StepTrace{Step: step, State: StepMet}
 		switch {
-		case w.Holds || i < s.deepestStep:
-			r.Matches = event.Sample(a.Evidence[a.marks[i]:a.marks[i+1]])
+		case trace.Holds || i < s.deepestStep:
+			result.Matches = event.Sample(solution.Evidence[solution.marks[i]:solution.marks[i+1]])
 		case i == s.deepestStep && gaveUp:
-			r.State = StepNotAssessable
-			r.Why = searchLimitReason
+			result.State = StepNotAssessable
+			result.Why = searchLimitReason
 		case i == s.deepestStep:
-			s.explainFailure(&r, a)
+			s.explainFailure(&result, solution)
 		default:
-			r.State = StepNotReached
+			result.State = StepNotReached
 		}
-		w.Steps = append(w.Steps, r)
+		trace.Steps = append(trace.Steps, result)
 	}
-	return w
+	return trace
 }
 
 // recordProgress keeps the partial solutions that have come furthest. The search calls it before every step i.
@@ -118,12 +120,12 @@ func (s *solver) recordProgress(i int, a *Solution) {
 	}
 }
 
-// closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying st.
-func (s *solver) closestPartial(st *rules.Step) *Solution {
+// closestPartial returns, of the partial solutions that came furthest, the one that comes closest to satisfying step.
+func (s *solver) closestPartial(step *rules.Step) *Solution {
 	best := s.deepest[0]
 	fewest := -1
 	for _, a := range s.deepest {
-		if ms := s.nearMisses(st, a); len(ms) > 0 && (fewest < 0 || len(ms[0].Why) < fewest) {
+		if ms := s.nearMisses(step, a); len(ms) > 0 && (fewest < 0 || len(ms[0].Why) < fewest) {
 			best = a
 			fewest = len(ms[0].Why)
 		}
@@ -131,25 +133,25 @@ func (s *solver) closestPartial(st *rules.Step) *Solution {
 	return best
 }
 
-// explainFailure records in r why its step fails for the partial solution a.
-func (s *solver) explainFailure(r *StepTrace, a *Solution) {
-	st := r.Step
-	r.State = StepFailed
+// explainFailure records in result why its step fails for a partial solution.
+func (s *solver) explainFailure(result *StepTrace, partial *Solution) {
+	step := result.Step
+	result.State = StepFailed
 	switch {
-	case len(st.Absent) > 0:
-		r.Matches = event.Sample(s.candidates(st, st.Absent, a))
-		if len(r.Matches) > 0 {
-			r.Why = "this must be absent, but was found"
+	case len(step.Absent) > 0:
+		result.Matches = event.Sample(s.candidates(step, step.Absent, partial))
+		if len(result.Matches) > 0 {
+			result.Why = "this must be absent, but was found"
 			return
 		}
-		from, to := s.window(st, a)
-		r.State = StepNotAssessable
+		from, to := s.window(step, partial)
+		result.State = StepNotAssessable
 		if s.Missing != nil {
-			r.Why = s.Missing(a.node(st.At), from, to)
+			result.Why = s.Missing(partial.node(step.At), from, to)
 		}
-	case st.Times > 1 || st.Nodes > 1:
-		fit := s.candidates(st, st.See, a)
-		r.Matches = event.Sample(fit)
+	case step.Times > 1 || step.Nodes > 1:
+		fit := s.candidates(step, step.See, partial)
+		result.Matches = event.Sample(fit)
 		count := 0
 		nodes := map[string]bool{}
 		for _, m := range fit {
@@ -157,25 +159,26 @@ func (s *solver) explainFailure(r *StepTrace, a *Solution) {
 			nodes[m.Node] = true
 		}
 		if len(fit) > 0 {
-			r.Why = fmt.Sprintf("too few matches: %s on %s",
+			result.Why = fmt.Sprintf("too few matches: %s on %s",
 				textutil.Count(count, "line", "lines"), textutil.Count(len(nodes), "node", "nodes"))
-			if st.In.Duration > 0 {
-				r.Why += "; the window is " + st.In.String()
+			if step.In.Duration > 0 {
+				result.Why += "; the window is " + step.In.String()
 			}
 			return
 		}
 		fallthrough
 	default:
-		r.Misses = s.nearMisses(st, a)
-		if len(r.Misses) == 0 {
-			r.Why = "no line matched " + strings.Join(st.See, " or ")
-			if allFacts(st.See) {
-				r.Why = "the logs do not establish " + strings.Join(st.See, " or ")
+		result.Misses = s.nearMisses(step, partial)
+		if len(result.Misses) == 0 {
+			result.Why = "no line matched " + strings.Join(step.See, " or ")
+			if allFacts(step.See) {
+				result.Why = "the logs do not establish " + strings.Join(step.See, " or ")
 			}
 		}
 	}
-	if len(r.Misses) > maxMisses {
-		r.Misses = r.Misses[:maxMisses]
+
+	if len(result.Misses) > maxMisses {
+		result.Misses = result.Misses[:maxMisses]
 	}
 }
 
@@ -190,19 +193,20 @@ func allFacts(ids []string) bool {
 
 // nearMisses returns the matches of the step's signatures that fail its conditions: those with the fewest failures
 // first, then the closest in time.
-func (s *solver) nearMisses(st *rules.Step, a *Solution) []Miss {
+func (s *solver) nearMisses(step *rules.Step, a *Solution) []Miss {
 	type far struct {
 		Miss
 		off time.Duration
 	}
 	var all []far
-	from, to := s.window(st, a)
-	for _, id := range st.See {
+
+	from, to := s.window(step, a)
+	for _, id := range step.See {
 		for i, m := range s.byID[id] {
 			if i >= maxMissCandidates {
 				break
 			}
-			why := s.failedConditions(st, m, a)
+			why := s.failedConditions(step, m, a)
 			var off time.Duration
 			switch {
 			case !from.IsZero() && m.LastAt.Before(from):
@@ -217,12 +221,14 @@ func (s *solver) nearMisses(st *rules.Step, a *Solution) []Miss {
 			}
 		}
 	}
+
 	sort.SliceStable(all, func(i, j int) bool {
 		if len(all[i].Why) != len(all[j].Why) {
 			return len(all[i].Why) < len(all[j].Why)
 		}
 		return all[i].off < all[j].off
 	})
+
 	out := make([]Miss, 0, maxMisses)
 	for i := range all {
 		if len(out) == maxMisses {
@@ -233,18 +239,18 @@ func (s *solver) nearMisses(st *rules.Step, a *Solution) []Miss {
 	return out
 }
 
-// failedConditions describes each condition of st, other than time, that m fails. It must agree with satisfies.
-func (s *solver) failedConditions(st *rules.Step, m *event.Match, a *Solution) []string {
+// failedConditions describes each condition of step, other than time, that m fails. It must agree with satisfies.
+func (s *solver) failedConditions(step *rules.Step, m *event.Match, a *Solution) []string {
 	var why []string
-	if n, bound := a.nodes.get(st.At); st.At != "" && bound && n != m.Node {
-		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, st.At, n))
+	if n, bound := a.nodes.get(step.At); step.At != "" && bound && n != m.Node {
+		why = append(why, fmt.Sprintf("on %s, but %s is %s", m.Node, step.At, n))
 	}
-	for _, v := range st.NotAt {
+	for _, v := range step.NotAt {
 		if n, bound := a.nodes.get(v); bound && n == m.Node {
 			why = append(why, fmt.Sprintf("on %s, which is %s", n, v))
 		}
 	}
-	for _, t := range st.Bind {
+	for _, t := range step.Bind {
 		v, bound := a.vars.get(t.Value)
 		switch got := m.Capture(t.Name); {
 		case got == "":
@@ -253,13 +259,15 @@ func (s *solver) failedConditions(st *rules.Step, m *event.Match, a *Solution) [
 			why = append(why, fmt.Sprintf("%s is %s, but $%s is %s", t.Name, got, t.Value, v))
 		}
 	}
-	for _, t := range st.Where {
+
+	for _, t := range step.Where {
 		name := t.Name
 		want := t.Value
 		got := m.Capture(t.Name)
 		if x := s.parseComparison(want, m, a); x.holds(got) {
 			continue
 		}
+
 		text := rules.DescribeWhere(want)
 		for _, ref := range rules.ReferencedNames(want) {
 			text += fmt.Sprintf(" (%s is %q)", ref, s.resolve(ref, m, a))

@@ -65,6 +65,7 @@ func (l *Logs) resolve(ref string, m *event.Match, a *Solution) string {
 		}
 		return ""
 	}
+
 	if nm, ok := a.named.get(head); ok {
 		return nm.Capture(part)
 	}
@@ -85,13 +86,15 @@ func (l *Logs) peerProperty(name string, a *Solution) string {
 	if _, isNode := a.nodes.get(name[:dot]); isNode {
 		return ""
 	}
-	of := l.resolve(name[:dot], nil, a)
+
+	peer := l.resolve(name[:dot], nil, a)
 	part := name[dot+1:]
-	if of == "" {
+	if peer == "" {
 		return ""
 	}
+
 	for _, n := range l.Nodes {
-		if n.ID != of && n.Address != of {
+		if n.ID != peer && n.Address != peer {
 			continue
 		}
 		switch part {
@@ -103,12 +106,13 @@ func (l *Logs) peerProperty(name string, a *Solution) string {
 			return n.Name
 		}
 	}
+
 	known := "id"
-	if strings.Contains(of, ":") {
+	if strings.Contains(peer, ":") {
 		known = "address"
 	}
 	if part == known {
-		return of
+		return peer
 	}
 	return ""
 }
