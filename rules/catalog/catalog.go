@@ -66,12 +66,14 @@ func WithAliases(set *rules.Set, entries []Entry) []Entry {
 // Search returns up to limit rules and recipes that match query, best first. If query is a log line that a signature
 // explains, that signature comes first. read parses such a line.
 func Search(set *rules.Set, query string, read rules.ParseFunc, limit int) []Entry {
-	entries, words := append(Rules(set), Recipes(set)...), strings.Fields(query)
+	entries := append(Rules(set), Recipes(set)...)
+	words := strings.Fields(query)
 	found := matchWords(entries, words)
 	if len(found) == 0 {
 		found = matchSubsequence(entries, strings.Join(words, ""))
 	}
 	found = found[:min(len(found), max(limit, 0))]
+
 	if m := set.Interpret(query, read).Meaning; m != nil && m.Signature != nil && len(words) > 1 {
 		explains := func(e Entry) bool { return e.Kind == KindSignature && e.ID == m.Signature.ID }
 		found = slices.Insert(slices.DeleteFunc(found, explains), 0, entries[slices.IndexFunc(entries, explains)])
@@ -89,19 +91,23 @@ func matchWords(entries []Entry, words []string) []Entry {
 	var hits []hit
 	best := 1
 	for _, e := range entries {
-		matched, score := 0, 0
+		matched := 0
+		score := 0
 		for _, word := range words {
 			if weight := wordWeight(e, strings.ToLower(word)); weight > 0 {
-				matched, score = matched+1, score+weight
+				matched = matched + 1
+				score = score + weight
 			}
 		}
 		if matched > best {
-			best, hits = matched, nil
+			best = matched
+			hits = nil
 		}
 		if matched == best {
 			hits = append(hits, hit{e, score})
 		}
 	}
+
 	slices.SortStableFunc(hits, func(a, b hit) int { return b.score - a.score })
 	found := make([]Entry, len(hits))
 	for i, h := range hits {
@@ -125,10 +131,13 @@ func wordWeight(e Entry, word string) int {
 // matchSubsequence returns the entries whose ID and title contain the letters in order or, failing that, whose text
 // does.
 func matchSubsequence(entries []Entry, letters string) []Entry {
-	names, texts := make([]string, len(entries)), make([]string, len(entries))
+	names := make([]string, len(entries))
+	texts := make([]string, len(entries))
 	for i, e := range entries {
-		names[i], texts[i] = e.ID+" "+e.Title, e.text
+		names[i] = e.ID + " " + e.Title
+		texts[i] = e.text
 	}
+
 	var found []Entry
 	for _, candidates := range [][]string{names, texts} {
 		for _, m := range fuzzy.Find(letters, candidates) { // sorted by score
