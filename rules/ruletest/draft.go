@@ -26,10 +26,12 @@ func DraftSignature(ctx context.Context, set *rules.Set, sources []*parser.Sourc
 	if err != nil {
 		return nil, nil, err
 	}
+
 	var known []string
 	for _, m := range set.Match(record) {
 		known = append(known, m.Signature)
 	}
+
 	for _, other := range append(others, fallbackCounterexample) {
 		var draft []byte
 		if draft, err = authoring.Draft(record, record.Text, other); err != nil {
@@ -56,6 +58,7 @@ func findRecord(ctx context.Context, sources []*parser.Source, line int) (*event
 			others = append(others, e.Text)
 		}
 	}
+
 	for _, s := range sources {
 		for _, result := range s.Read(ctx, parser.Options{}, visit) {
 			if result.Error != "" {

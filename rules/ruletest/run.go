@@ -51,22 +51,24 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 			only[name] = true
 		}
 	}
-	r := &Report{Failed: []rules.SampleResult{}, Tests: []TestResult{}}
-	for _, p := range set.RunSamples(NewParseFunc(ctx, set), NewParseFunc(ctx, nil), only) {
-		r.Samples++
-		if p.Failure != "" {
-			r.Failed = append(r.Failed, p)
+
+	report := &Report{Failed: []rules.SampleResult{}, Tests: []TestResult{}}
+	for _, sample := range set.RunSamples(NewParseFunc(ctx, set), NewParseFunc(ctx, nil), only) {
+		report.Samples++
+		if sample.Failure != "" {
+			report.Failed = append(report.Failed, sample)
 		}
 	}
+
 	for i := range set.Tests {
 		t := &set.Tests[i]
 		failures, err := runTest(ctx, set, t)
 		if err != nil {
 			return nil, err
 		}
-		r.Tests = append(r.Tests, TestResult{t.Name, t.Position(), append([]string{}, failures...)})
+		report.Tests = append(report.Tests, TestResult{t.Name, t.Position(), append([]string{}, failures...)})
 	}
-	return r, nil
+	return report, nil
 }
 
 // NewParseFunc returns a rules.ParseFunc that uses the real parser. If set is not nil, it also applies the set's
@@ -74,10 +76,9 @@ func Run(ctx context.Context, set *rules.Set, files []string) (*Report, error) {
 func NewParseFunc(ctx context.Context, set *rules.Set) rules.ParseFunc {
 	opt := parser.Options{IncludeUnstructured: true}
 	if set != nil {
-		opt.Filter, opt.IncludeWarnings, opt.FilterMarksWarnings = set.Prefilter(
-			parser.JSONWarningLiterals(),
-			nil,
-		), true, true
+		opt.Filter = set.Prefilter(parser.JSONWarningLiterals(), nil)
+		opt.IncludeWarnings = true
+		opt.FilterMarksWarnings = true
 	}
 	return func(text string, emit func(*event.Event)) {
 		sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
@@ -94,10 +95,12 @@ func runTest(ctx context.Context, set *rules.Set, t *rules.TestCase) (failures [
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
+
 	paths, err := materializeLogs(t, dir)
 	if err != nil {
 		return nil, err
 	}
+
 	sources, errs := parser.Expand(paths, nil, parser.DefaultLimits())
 	for _, err := range errs {
 		failures = append(failures, err.Error())
@@ -105,6 +108,7 @@ func runTest(ctx context.Context, set *rules.Set, t *rules.TestCase) (failures [
 	if len(failures) > 0 {
 		return failures, nil
 	}
+
 	a := &analysis.Analyzer{Rules: set, Limits: parser.DefaultLimits()}
 	out, err := a.Analyze(ctx, sources, []diagnosis.Source{})
 	if err != nil {
